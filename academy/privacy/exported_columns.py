@@ -439,8 +439,8 @@ SHAPES: dict[str, ExportedColumns] = {
         left={"id": OURS, "brief": "has the hidden days"},
     ),
     "studio.Judgement": ExportedColumns(
-        told=("kind", "drawing", "state", "verdict", "created_at"),
-        left=dict.fromkeys(("id", "progress", "conditions", "runs"), OURS)
+        told=("kind", "drawing", "state", "verdict", "advice", "created_at"),
+        left=dict.fromkeys(("id", "progress", "conditions", "runs", "first"), OURS)
         | {"brief": "has the hidden days"},
     ),
 }

@@ -176,14 +176,15 @@ def estimate(request: HttpRequest, workspace: Workspace) -> JsonResponse:
 @require_POST
 @in_workspace
 def judge(request: HttpRequest, workspace: Workspace) -> HttpResponse:
-    """Asks for a verdict on the saved drawing, or with `cancel` stops the judge."""
+    """Asks for a verdict on the saved drawing, or with `advise` for advice. `cancel` stops both."""
     refusal = ""
     try:
         if "cancel" in request.POST:
             requests.cancel(Judgement.objects.filter(design=workspace.design))
         else:
             workspace.check_changeable()
-            judgements.ask(workspace)
+            ask = judgements.ask_for_advice if "advise" in request.POST else judgements.ask
+            ask(workspace)
     except Refused as refused:
         refusal = str(refused)
     page = views.judgement_context(workspace) | {"refusal": refusal}

@@ -22,8 +22,9 @@ from academy.studio.models import Judgement
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import plain, read, read_design
 from labs.engine.errors import ParameterError
-from labs.studio.judge import judge
-from labs.studio.verdict import Progress
+from labs.studio.advisor import advise
+from labs.studio.judge import SEEDS, judge
+from labs.studio.verdict import DesignVerdict, Progress
 
 TURN_S = 2.0
 
@@ -54,12 +55,12 @@ def restart_if_outdated(judgement: Judgement) -> None:
     with suppress(ParameterError):  # the turn reports it
         current = conditions(read(judgement.brief, Brief))
         if judgement.conditions != current:
-            judgement.while_open.update(conditions=current, runs={}, progress={})
-            judgement.conditions, judgement.runs = current, {}
+            judgement.while_open.update(conditions=current, runs={}, progress={}, verdict={})
+            judgement.conditions, judgement.runs, judgement.verdict = current, {}, {}
 
 
 def turn(judgement: Judgement) -> dict[str, Any]:
-    """The verdict. Raises Interrupted if this turn does not reach it."""
+    """The verdict, or else the advice on it. Raises Interrupted if this turn does not reach it."""
     restart_if_outdated(judgement)
     runs, before, until = judgement.runs, len(judgement.runs), time.monotonic() + TURN_S
 
@@ -69,15 +70,19 @@ def turn(judgement: Judgement) -> dict[str, Any]:
             raise Interrupted
 
     drawing, brief = read_design(judgement.drawing), read(judgement.brief, Brief)
+    if judgement.verdict:
+        return plain(advise(drawing, brief, read(judgement.verdict, DesignVerdict), report, runs))
     explain = judgement.kind == Judgement.Kind.DESIGN
-    return plain(judge(drawing, brief, progress=report, explain=explain, known=runs))
+    return plain(judge(drawing, brief, SEEDS, report, explain, runs, judgement.first))
 
 
 @transaction.atomic
-def finish(judgement: Judgement, verdict: dict[str, Any]) -> None:
+def finish(judgement: Judgement, result: dict[str, Any]) -> None:
+    """Stores what the last `turn` returned."""
     lock_user(judgement.user_id)  # before the row, as in a request and in an erasure
-    stored = judgement.while_open.update(state=State.DONE, verdict=verdict, runs={}, progress={})
-    if stored:
-        passes.record(judgement, verdict)
+    field = "advice" if judgement.verdict else "verdict"
+    stored = judgement.while_open.update(state=State.DONE, runs={}, progress={}, **{field: result})
+    if stored and field == "verdict":
+        passes.record(judgement, result)
     if stored and judgement.item:
         ask_for_marks([judgement.item.attempt_id])

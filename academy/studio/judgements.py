@@ -12,7 +12,9 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from academy.judging import requests
+from academy.judging.models import State
 from academy.quizzes.models import AttemptItem
+from academy.site.refusals import Refused
 from academy.studio.models import Judgement
 from academy.studio.workspaces import Workspace
 from labs.catalog.studio.brief import Brief
@@ -51,17 +53,48 @@ def covers(judged: dict[str, Any], brief: Brief) -> bool:
 def ask(workspace: Workspace) -> None:
     """The new judgement replaces that of an earlier drawing. Raises Refused."""
     requests.lock_user(workspace.user.pk)
-    discard(Judgement.objects.filter(design=workspace.design))
+    earlier = Judgement.objects.filter(design=workspace.design)
     work = columns(workspace.drawing, workspace.judged_brief)
+    work["first"] = list_doubtful(earlier.first(), workspace.judged_brief)
+    discard(earlier)
     requests.ask(
         Judgement(user=workspace.user, kind=Judgement.Kind.DESIGN, design=workspace.design, **work)
     )
 
 
+def list_doubtful(earlier: Judgement | None, brief: Brief) -> list[str]:
+    """The scenarios that the earlier judgement saw missed, and then those that are new since."""
+    if earlier is None:
+        return []
+    days = (earlier.verdict or earlier.progress).get("days", [])
+    missed = [day["name"] for day in days if not day["met"]]
+    known = {day["name"] for day in earlier.brief["days"]}
+    new = [day.name for day in brief.days if day.name not in known]
+    return missed + new or earlier.first
+
+
+@transaction.atomic
+def ask_for_advice(workspace: Workspace) -> None:
+    """Opens the judgement again, unless it has its advice or is at work on it. Raises Refused."""
+    requests.lock_user(workspace.user.pk)
+    found = newest(workspace)
+    if not (found and found.verdict.get("days") and is_current(found, workspace)):
+        raise Refused("Ask the judge for a verdict on this drawing first.")
+    if not found.is_open and not found.advice:
+        found.state = State.WAITING
+        requests.ask(found)
+
+
+def is_current(judgement: Judgement, workspace: Workspace) -> bool:
+    is_same = judgement.drawing == workspace.drawing
+    return is_same and judgement.conditions == conditions(workspace.judged_brief)
+
+
 def discard(judgements: QuerySet[Judgement]) -> None:
     """Only empty rows stay, which count for the quota until `expire` deletes them."""
     requests.cancel(judgements)
-    judgements.update(design=None, exhibit=None, drawing={}, brief={}, verdict={}, runs={})
+    empty: dict[str, Any] = {name: {} for name in ("drawing", "brief", "verdict", "advice", "runs")}
+    judgements.update(design=None, exhibit=None, **empty)
 
 
 def expire() -> None:

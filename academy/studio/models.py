@@ -70,7 +70,8 @@ class Exhibit(Drawn):
 class Judgement(Drawn, JudgeRequest):
     """A request to the judge. It outlives its design or exhibit a while, to count for the quota.
 
-    `verdict` is a `labs.studio.verdict.DesignVerdict`, or `{"error": text}`.
+    `verdict` is a `labs.studio.verdict.DesignVerdict`, or `{"error": text}`. A judgement that has
+    its verdict is opened again if the student asks for `advice`, a `labs.studio.verdict.Advice`.
     """
 
     job_kind = "designs"
@@ -89,6 +90,8 @@ class Judgement(Drawn, JudgeRequest):
     brief = models.JSONField()  # may have hidden days, so it never leaves the server
     conditions = models.CharField(max_length=32)  # verdicts with the same ones can be compared
     runs = models.JSONField(default=dict)  # results so far, with which any worker can go on
+    first = models.JSONField(default=list)  # the names of the scenarios to play first
+    advice = models.JSONField(default=dict)
 
     class Meta:
         ordering = ["-created_at"]

@@ -127,6 +127,9 @@ def design(request: HttpRequest, workspace: Workspace) -> HttpResponse:
         page["sheet"] = estimates.sheet(found.estimate)
     if workspace.can_change:
         page |= judgement_context(workspace) | sharing_context(request, workspace)
+    elif found.item is None:
+        shared = judgements.newest(workspace)
+        page["shared_verdict"] = shared and shared.drawing == workspace.drawing and shared.verdict
     return render(request, "studio/design.html", page | {"board": board.data(workspace)})
 
 

@@ -41,7 +41,8 @@ def of_design(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     if found is None:
         raise Http404(NO_SUCH_DAY)
     brief, place = read(found.brief, Brief), Place.at(Kind.DESIGN, workspace.design.pk)
-    return watch(request, found.drawing, brief, found.verdict, place, back=workspace.url)
+    so_far = found.verdict or found.progress
+    return watch(request, found.drawing, brief, so_far, place, back=workspace.url)
 
 
 @require_POST

@@ -27,9 +27,9 @@ DUTIES = {
 def measured(component: Component, brief: Brief, runs: list[ScenarioRun]) -> str:
     """Sentences about the work of a component. Ordinary days are averaged, as on the bill."""
 
-    def most(name: str) -> tuple[int, str]:
+    def most(name: str, among: list[ScenarioRun] = runs) -> tuple[int, str]:
         """The greatest value in any run, and the title of its scenario."""
-        meters = ((run.components[component.id], run.result.title) for run in runs)
+        meters = ((run.components[component.id], run.result.title) for run in among)
         return max((meter[name], title) for meter, title in meters)
 
     def usual(name: str) -> float:
@@ -48,8 +48,13 @@ def measured(component: Component, brief: Brief, runs: list[ScenarioRun]) -> str
     if gigabytes := round(usual("stored_megabytes") / 1000):
         facts.append(f"It stores {gigabytes:,} GB{' in all' * (brief.scale > 1)}.")
     if component.part == "gateway":
+        refused, scenario = most("dropped")
+        is_met = all(run.result.met for run in runs if run.result.title == scenario)
         facts.append(
-            "It refused up to {1:,} {0}requests (“{2}”).".format(simulated, *most("dropped"))
+            f"It refused up to {refused:,} {simulated}requests (“{scenario}”)"
+            f"{', and users were still served as the brief demands' * is_met}."
+            if refused
+            else "It refused no request."
         )
     elif component.part == "queue":
         facts.append("It held up to {1:,} {0}jobs (“{2}”).".format(simulated, *most("queue_most")))
@@ -62,9 +67,11 @@ def measured(component: Component, brief: Brief, runs: list[ScenarioRun]) -> str
             if peak > IDLE_PERCENT
             else "Its cores were almost idle in every scenario. Waiting on a call uses no CPU."
         )
-        dropped, scenario = most("dropped")
+        # Where a scenario was met, retries and fallbacks may have hidden every failed call.
+        missed = [run for run in runs if not run.result.met]
+        dropped, scenario = most("dropped", missed) if missed else (0, "")
         if dropped:
-            facts.append(f"Up to {dropped:,} {simulated}requests failed there (“{scenario}”).")
+            facts.append(f"It refused or gave up on {dropped:,} {simulated}calls (“{scenario}”).")
     return " ".join(facts)
 
 
@@ -81,7 +88,7 @@ def duty(design: Design, brief: Brief, component: Component) -> str:
     does = DUTIES.get(
         component.part, "does the work" if component.part in COMPUTE else "routes the requests"
     )
-    return f" Without it, nothing {does} for {faults.words(kinds) or 'the components behind it'}."
+    return f"Without it, nothing {does} for {faults.words(kinds) or 'the components behind it'}."
 
 
 def cheaper(design: Design, brief: Brief, component: Component) -> tuple[str, Design] | None:

@@ -3,20 +3,28 @@
 from __future__ import annotations
 
 import re
+from typing import Any
 
 import msgspec
 
-from labs.catalog.studio.design import Change
+from labs.catalog.studio.design import Change, Design
 
-WHAT_IF = re.compile(r" (?=Without it|Without autoscaling|With half of its|With \d+ of its)")
+# Earlier releases put advice into these texts, and told of failed calls that no user noticed.
+WHAT_IF = re.compile(r" (Without it|Without autoscaling|With half of its|With \d+ of its).*")
+REMEDY = re.compile(r" With [^.]*, the same run meets the objectives\.")
+FAILED_THERE = re.compile(r" Up to [\d,]+ (simulated )?requests failed there \(“.*?”\)\.")
 
 
-def split_why(why: str) -> tuple[str, str]:
-    """Separates what a component did in the runs from what would happen with less of it. Stored
-    verdicts have both in one text.
-    """
-    measured, *what_if = WHAT_IF.split(why, maxsplit=1)
-    return measured, "".join(what_if).replace("” fails.", "” would fail.")
+def modernise(verdict: dict[str, Any]) -> dict[str, Any]:
+    """A stored verdict in the words that the judge uses now."""
+    days = [
+        day | {"cause": REMEDY.sub("", day.get("cause", ""))} for day in verdict.get("days", ())
+    ]
+    boxes = [
+        box | {"why": FAILED_THERE.sub("", WHAT_IF.sub("", box["why"]))}
+        for box in verdict.get("boxes", ())
+    ]
+    return verdict | {"days": days, "boxes": boxes}
 
 
 class Problem(msgspec.Struct, frozen=True, kw_only=True):
@@ -84,8 +92,18 @@ class DesignVerdict(msgspec.Struct, frozen=True, kw_only=True):
 Verdict = DesignVerdict  # its earlier name
 
 
+class Advice(msgspec.Struct, frozen=True, kw_only=True):
+    """`steps` are the changes that lead to the repaired `design`, or what would happen with less
+    of each component.
+    """
+
+    text: str
+    steps: tuple[str, ...] = ()
+    design: Design | None = None
+
+
 class Progress(msgspec.Struct, frozen=True, kw_only=True):
-    """`days`: those that are judged so far."""
+    """`days`: those that have ended, and one that is already missed."""
 
     done: int
     total: int

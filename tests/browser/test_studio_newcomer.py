@@ -89,7 +89,8 @@ def test_those_moves_solve_the_shop(phone, live_site):
     expect(phone.locator("#announcement")).to_have_text("The design meets the brief")
     expect(phone.locator(".board-bill")).to_contain_text("The judge's bill")
     expect(phone.get_by_role("main")).not_to_contain_text("” fails", use_inner_text=True)
-    expect(phone.locator(".design-what-ifs")).to_contain_text("would fail")
+    tap(phone, "What if you spent less?")
+    expect(phone.locator("#advice")).to_contain_text("would fail", **SIMULATED)
 
 
 @pytest.mark.full

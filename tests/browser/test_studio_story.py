@@ -78,6 +78,9 @@ def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
     missed = re.search(r"Only [\d.]+ %", page.locator(".design-days").inner_text())[0]
     press(page, "Show the cause on the board")
     expect(page.locator(".board-sheet").get_by_label("Timeout")).to_have_value("3000")
+    press(page, "Suggest a remedy")
+    expect(page.locator("#advice")).to_contain_text("set “Timeout” to", **JUDGED)
+    expect(page.locator("#advice")).to_be_focused()
     page.get_by_role("button", name="Watch the failed run").click()
     expect(page.locator(".board-rehearsal")).to_contain_text(f"failed. {missed}", **JUDGED)
     expect(page.locator(".chip.scenario")).to_have_text("A machine stops")

@@ -7,6 +7,8 @@ from labs.catalog.studio.design import Change, changed
 from labs.studio import fixes
 from labs.studio.judge import judge
 from labs.studio.library import briefs, reference
+from labs.studio.repairs import list_repairs
+from labs.studio.scenario_run import play
 from tests.studio_cases import drawing, lacking
 
 pytestmark = pytest.mark.slow
@@ -17,7 +19,6 @@ TEXTBOOK = drawing(
     s={"machines": 2},
     c={"ttl_s": 3600},
 )
-SAVED = "the same run meets the objectives"
 
 
 def textbook(**settings):
@@ -30,10 +31,7 @@ def test_a_long_timeout_is_blamed_and_not_the_balancer_that_waits_for_it(explain
     [scenario] = [scenario for scenario in verdict.days if not scenario.met]
     assert scenario.culprit == "lb-s"
     assert "the wire from lb to s has a timeout of 3,000 ms" in scenario.cause
-    assert (SAVED in scenario.cause) == explain
-    assert "lb" not in scenario.text and not [
-        component for component in verdict.boxes if "not need" in component.why
-    ]
+    assert "lb" not in scenario.text
 
 
 def test_the_same_design_with_a_short_timeout_gets_full_marks():
@@ -53,7 +51,7 @@ def test_the_same_design_with_a_short_timeout_gets_full_marks():
         ("news", "limiter", {"per": "gateway"}, "big-news", "refused real users"),
         ("ticket-sale", "queue", {"at_once": 1}, "opening", "hands out only 1 at once"),
         ("video", "converter", {"most": 1}, "premiere", "could not keep up with queue"),
-        ("sale-day", "shop", {"most": 3}, "sale", "With up to 6 machines"),
+        ("sale-day", "shop", {"most": 3}, "sale", "shop was overloaded"),
         ("sale-day", "w4", {"fallback": False}, "slow-tips", "and no fallback"),
         ("bank", "ledger", {"replicas": 0}, "dead-zone", "single point of failure"),
         ("bank", "ledger", {"synchronous": False}, "dead-zone", "replicates asynchronously"),
@@ -64,15 +62,21 @@ def test_the_same_design_with_a_short_timeout_gets_full_marks():
     ],
 )
 def test_a_wrong_setting_is_named_and_its_remedy_saves_the_run(slug, id, values, name, words):
-    scenario = judged(slug, lacking(slug, id, values), name)
+    design = lacking(slug, id, values)
+    scenario = judged(slug, design, name)
     assert (scenario.met, scenario.culprit) == (False, id)
-    assert words in scenario.cause and SAVED in scenario.cause
+    assert words in scenario.cause
+    brief = briefs()[slug]
+    [day] = [day for day in brief.days if day.name == name]
+    repairs = list_repairs(design, brief, play(design, brief, day, 1, scenario.turn))
+    named = (one.design for one in repairs if one.suspect.text == scenario.cause)
+    assert any(play(one, brief, day, 1, scenario.turn).result.met for one in named)
 
 
 @pytest.mark.parametrize(
     ("slug", "id", "name", "words"),
     [
-        ("shop", "catalogue", "backup", "With a cache in front of it"),
+        ("shop", "catalogue", "backup", "again and again"),
         ("shortener", "balancer", "crash", "can reach only the first machine of links"),
         ("news", "limiter", "flood", "no rate limiter protects it"),
         ("ticket-sale", "queue", "slow-payment", "no queue stands between it and shop"),

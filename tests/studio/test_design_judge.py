@@ -9,10 +9,11 @@ from labs.catalog.studio.design import Change, changed
 from labs.catalog.studio.prices import quote
 from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.studio import fixes, scenario_run
+from labs.studio.advisor import advise
 from labs.studio.judge import judge
 from labs.studio.library import briefs, reference
 from labs.studio.scenario_run import play as play_scenario
-from tests.studio_cases import SIMPLE_BRIEF, SIMPLE_DESIGN, drawing
+from tests.studio_cases import SIMPLE_BRIEF, SIMPLE_DESIGN, drawing, lacking
 
 pytestmark = pytest.mark.slow
 
@@ -98,9 +99,32 @@ def test_workers_take_the_jobs_of_a_queue_in_batches():
 
 
 def test_the_most_expensive_box_comes_first_with_the_day_that_needs_it():
-    first, second = judge(DESIGN, SHOP, (1,)).boxes
-    assert (first.id, second.id) == ("shop", "database")
-    assert "With half of its cores, “The newsletter goes out” fails" in first.why
+    known = {}
+    verdict = judge(DESIGN, SHOP, (1,), known=known)
+    assert [box.id for box in verdict.boxes] == ["shop", "database"]
+    assert len(known) == 3, "a passing verdict plays nothing but its scenarios"
+    first = advise(DESIGN, SHOP, verdict).steps[0]
+    assert "shop: With half of its cores, “The newsletter goes out” would fail" in first
+
+
+def test_the_order_of_the_scenarios_changes_no_verdict_and_a_miss_is_told_after_one_run():
+    small, told = changed(DESIGN, Change(boxes=(DESIGN.boxes[1].having(size="small"),))), []
+    verdict = judge(small, SHOP, (1, 2), told.append, first=["gone", "newsletter"])
+    assert [(day.name, day.met) for day in told[1].days] == [("newsletter", False)]
+    assert "overloaded" in told[-1].days[0].cause
+    assert verdict == judge(small, SHOP, (1, 2))
+
+
+def test_no_component_tells_of_failures_in_a_scenario_that_was_met():
+    design, brief = reference("shop"), briefs()["shop"]
+    known = {}
+    verdict = judge(design, brief, (1,), known=known)
+    assert any(run["components"]["shop"]["dropped"] for run in known.values()), "it fell back"
+    assert verdict.met and not [box for box in verdict.boxes if "gave up" in box.why]
+    failed = judge(
+        lacking("shop", "shop", {"size": "small", "machines": 1}), brief, (1,), None, False
+    )
+    assert any("gave up" in box.why for box in failed.boxes)
 
 
 def test_a_judgement_goes_on_from_its_stored_runs():
@@ -150,13 +174,15 @@ def test_a_run_past_its_limit_is_stopped_and_fails(monkeypatch):
 
 def test_each_box_has_a_reason_of_its_own_and_the_price_that_was_quoted():
     design, brief = reference("ticket-sale"), replace(TICKETS, scale=100, sample=1)
-    rows = {component.id: component for component in judge(design, brief, (1,)).boxes}
+    verdict = judge(design, brief, (1,))
+    rows = {component.id: component for component in verdict.boxes}
+    advice = " ".join(advise(design, brief, verdict).steps)
     assert quote(design.boxes[2], brief)["rent"] == rows["limiter"].cost_dollars == 13_556
     assert "two small machines ($135.56) in each of 100 cells" in rows["limiter"].price
     storage = rows["database"].cost_dollars - 5_957
     assert f"$5,957 for rent and ${storage} for storage" in rows["database"].price
-    assert "nothing keeps the data for “buy” and “seats”" in rows["database"].why
-    assert "almost idle" in rows["cashier"].why and "queued jobs for “buy”" in rows["cashier"].why
+    assert "nothing keeps the data for “buy” and “seats”" in advice
+    assert "almost idle" in rows["cashier"].why and "queued jobs for “buy”" in advice
 
 
 def test_the_reasons_and_the_estimate_give_the_same_numbers():
@@ -177,5 +203,5 @@ def test_a_needless_box_is_named_only_when_every_day_is_met(size, met):
     )
     verdict = judge(design, SHOP, (1,))
     assert verdict.met == met
-    assert any("you may not need it" in component.why for component in verdict.boxes) == met
+    assert any("you may not need it" in one for one in advise(design, SHOP, verdict).steps) == met
     assert any(problem.fix.remove for problem in verdict.problems) == met

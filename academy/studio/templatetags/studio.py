@@ -17,9 +17,10 @@ from labs.catalog.studio.brief import HOURS
 from labs.engine import regions
 from labs.places import Place
 from labs.queries import compile_once, take_first
-from labs.studio.verdict import split_why
+from labs.studio.verdict import modernise
 
 register = template.Library()
+register.filter(modernise)
 
 
 @register.inclusion_tag("studio/parts/brief.html")
@@ -40,16 +41,6 @@ def show_brief(task: Task, notices: Notices | None = None, slot: int = 0) -> dic
             [crowd.peak_per_s * each * crowd.percent(hour) / 100 for crowd in brief.users]
             for hour in range(HOURS)
         ],
-    }
-
-
-@register.filter
-def separate_what_ifs(verdict: dict[str, Any]) -> dict[str, Any]:
-    """The verdict with each component's `why` reduced to its measurements, and `what_ifs`."""
-    rows = [(box, *split_why(box["why"])) for box in verdict.get("boxes", ())]
-    return verdict | {
-        "boxes": [box | {"why": measured} for box, measured, _ in rows],
-        "what_ifs": [(box["name"], what_if) for box, _, what_if in rows if what_if],
     }
 
 

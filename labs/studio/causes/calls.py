@@ -7,16 +7,19 @@ from collections.abc import Iterable, Iterator
 from labs.catalog.studio.design import Component, Wire
 from labs.catalog.studio.palette import WIRE
 from labs.catalog.studio.services import COLD_START_US
+from labs.catalog.studio.wiring import Wiring
 from labs.engine import regions
 from labs.engine.faults import words
 from labs.parts.clients.browsers import count_round_trips
 from labs.studio import fixes
+from labs.studio.causes.components import with_cdn, with_queue
 from labs.studio.causes.evidence import Evidence
-from labs.studio.causes.load import own_jobs
-from labs.studio.causes.remedies import Suspect, more_capacity
+from labs.studio.causes.load import own_jobs, relieve
+from labs.studio.causes.remedies import Suspect
 
 GUARDS = {"under_way_max": "bulkhead", "breaker_failures": "circuit breaker"}
 LOOSEST = {one.name: one.max or 0 for one in WIRE}
+CACHE_TIMEOUT_MS = 100  # a cache answers in a few ms, or not at all
 Delay = tuple[int, Iterable[Suspect]]  # milliseconds, and whom they point to
 
 
@@ -32,7 +35,10 @@ def providers(run: Evidence) -> Iterator[Suspect]:
         if not any(one.optional and one.name == component["provider"] for one in brief.providers):
             may_wait = any(kind.may_wait(component["provider"]) for kind in brief.requests)
             why = f", and no queue stands between it and {source.title}" * may_wait
-            yield Suspect(wire.id, f"{component.title} could not keep up{why}.")
+            text = f"{component.title} could not keep up{why}."
+            if may_wait:
+                yield with_queue(run, source, text, wire)
+            yield Suspect(wire.id, text)
         elif short_ms < wire["timeout_ms"] or not wire["fallback"]:
             text = (
                 f"{component.title} was slow, and {run.name(wire)} has a timeout of "
@@ -46,11 +52,46 @@ def wires(run: Evidence) -> Iterator[Suspect]:
     for wire in run.wires:
         if run.counted(wire, "timeouts"):
             is_dead = run.has_stopped(run.ends(wire)[1])
+            if is_dead:
+                yield from _from_further_up(run, wire)
             yield from _to_stopped(run, wire) if is_dead else _too_short(run, wire)
         for name in (name for name in GUARDS if wire[name] and run.counted(wire, "unsent")):
             text = f"The {GUARDS[name]} of {run.name(wire)}, set to {wire[name]}, refused calls."
             change = fixes.rewired(wire, **{name: LOOSEST[name]})
             yield Suspect(wire.id, text, f"a {GUARDS[name]} of {LOOSEST[name]}", change)
+
+
+def list_callers(wiring: Wiring, wire: Wire) -> list[Wire]:
+    """The wires whose calls wait for a call on this one. Nobody waits behind a queue."""
+    found = [wire]
+    for one in found:
+        source = wiring.components.get(one.source)
+        if source and source.part not in ("queue", "database"):
+            inbound = (w for wires in wiring.out.values() for w in wires if w.target == source.id)
+            found += [other for other in inbound if other not in found]
+    return found[1:]
+
+
+def _from_further_up(run: Evidence, wire: Wire) -> Iterator[Suspect]:
+    """Where a caller retries already, the remedy is a shorter timeout or more attempts there."""
+    target = run.ends(wire)[1]
+    layers = [one for one in list_callers(run.wiring, wire) if one["attempts"] > 1]
+    if target.part == "cache" and wire["timeout_ms"] > CACHE_TIMEOUT_MS:
+        text = (
+            f"Calls went to a machine of {target.title} that had stopped, and {run.name(wire)} has "
+            f"a timeout of {wire['timeout_ms']:,} ms."
+        )
+        change = fixes.rewired(wire, timeout_ms=CACHE_TIMEOUT_MS)
+        yield Suspect(wire.id, text, f"a timeout of {CACHE_TIMEOUT_MS} ms", change)
+    for layer in layers if wire["attempts"] == 1 else ():
+        text = (
+            f"Calls went to a machine of {target.title} that had stopped, and {run.name(layer)} "
+            f"did not outlast that with {layer['attempts']} attempts of {layer['timeout_ms']:,} ms."
+        )
+        longest_ms = max(50, run.limit_ms // LOOSEST["attempts"] // 50 * 50)
+        for timeout_ms in (min(layer["timeout_ms"], longest_ms), longest_ms):
+            change = fixes.rewired(layer, timeout_ms=timeout_ms, attempts=LOOSEST["attempts"])
+            yield Suspect(layer.id, text, f"more attempts of {timeout_ms:,} ms", change)
 
 
 def _to_stopped(run: Evidence, wire: Wire) -> Iterator[Suspect]:
@@ -84,9 +125,12 @@ def _too_short(run: Evidence, wire: Wire) -> Iterator[Suspect]:
     if any(run.counted(other, "timeouts") for other in shorter if other.source in downstream):
         return
     text = f"Calls ran into the timeout of {wire['timeout_ms']:,} ms on {run.name(wire)}."
-    longer_ms = min(10_000, max(4 * wire["timeout_ms"], run.limit_ms))
-    change = fixes.rewired(wire, timeout_ms=longer_ms)
-    yield Suspect(wire.id, text, f"a timeout of {longer_ms:,} ms", change)
+    longest_ms = max(4 * wire["timeout_ms"], run.limit_ms)
+    # A wire that retries must keep time for its other attempts.
+    shorter_ms = (3 * wire["timeout_ms"] // 2, 2 * wire["timeout_ms"]) * (wire["attempts"] > 1)
+    for longer_ms in (min(10_000, ms) for ms in (*shorter_ms, longest_ms)):
+        change = fixes.rewired(wire, timeout_ms=longer_ms)
+        yield Suspect(wire.id, text, f"a timeout of {longer_ms:,} ms", change)
 
 
 def longest_delay(run: Evidence) -> Iterable[Suspect]:
@@ -100,9 +144,10 @@ def _inside(run: Evidence, component: Component) -> Iterator[Delay]:
     """Work counts half, because its longest draw is rare and no setting shortens it."""
     wait_ms, work_ms = run.longest_wait_ms(component), run.longest_work_ms(component)
     title = component.title
-    yield wait_ms, more_capacity(component, f"Requests queued at {title} for up to {wait_ms:,} ms.")
+    yield wait_ms, relieve(run, component, f"Requests queued at {title} for up to {wait_ms:,} ms.")
     text = f"The work at {title} took up to {work_ms:,} ms.{own_jobs(run, component)}"
-    yield work_ms // 2, [Suspect(component.id, text)]
+    queued = [with_queue(run, component, text)] if own_jobs(run, component) else []
+    yield work_ms // 2, [*queued, Suspect(component.id, text)]
     if cold := sum(one.cold_starts for one in run.diagnostics(component)):
         cold_ms = COLD_START_US // 1000
         text = f"{cold:,} of the requests waited {cold_ms} ms for a cold start at {title}."
@@ -129,4 +174,6 @@ def _distances(run: Evidence, component: Component) -> Iterator[Delay]:
             took_ms = trips * route.round_trip_us // 1000
             target = run.wiring.components[server.partition(".")[0]]
             text = f"{target.title} is far from {here}: the round trips alone took {took_ms:,} ms."
-            yield took_ms, [Suspect(route.wire, text)]
+            is_public = config.role == "people" and config.kinds[task].public
+            nearer = with_cdn(run, route.wire, text) if is_public else ()
+            yield took_ms, [*nearer, Suspect(route.wire, text)]

@@ -12,6 +12,7 @@ from labs.catalog.studio.wiring import Task
 from labs.engine import limits
 from labs.engine.faults import words
 from labs.studio import fixes
+from labs.studio.causes.components import as_fleet, complete, with_cdn, with_queue
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.remedies import Suspect, more_capacity, raised, with_settings
 
@@ -78,6 +79,7 @@ def find_uncached_reads(run: Evidence) -> Iterator[Suspect]:
                 "the brief allows a stale answer."
             )
             cache = fixes.beside(run.design, "cache", source.region, source)
+            cache = cache.having(ttl_s=max(cache["ttl_s"], *(kind.stale_s for kind in cacheable)))
             change = fixes.insert(run.design, cache, [wire])
             yield Suspect(database.id, text, "a cache in front of it", change)
 
@@ -110,7 +112,23 @@ def overloads(run: Evidence) -> Iterator[Suspect]:
             }
             seen = ", and ".join(one for one in symptoms if symptoms[one])
             text = f"{component.title} was overloaded: {seen}.{own_jobs(run, component)}"
-            yield from more_capacity(component, text)
+            yield from relieve(run, component, text)
+
+
+def relieve(run: Evidence, component: Component, text: str) -> Iterator[Suspect]:
+    """A component that takes the load away comes before more of the one that has it."""
+    if own_jobs(run, component):
+        yield with_queue(run, component, text)
+    if component.part in COMPUTE:
+        kinds = run.wiring.brief.requests
+        public = [kind for kind in kinds if kind.public and not kind.must_reach_service]
+        saved_ms, total_ms = (sum(k.share * k.work_ms for k in group) for group in (public, kinds))
+        if 4 * saved_ms > total_ms:
+            yield from with_cdn(run, component.id, text)
+    if component.part == "service" and run.happens("spike"):
+        yield as_fleet(run, component, text)
+    for suspect in more_capacity(component, text):
+        yield complete(run, suspect)
 
 
 def own_jobs(run: Evidence, component: Component) -> str:
@@ -133,7 +151,8 @@ def late_jobs(run: Evidence) -> Iterator[Suspect]:
         downstream = run.wiring.downstream(queue.id)[1:]
         for one in run.components:
             if one.id in downstream and run.longest_wait_ms(one) > run.longest_work_ms(one) // 4:
-                yield from more_capacity(one, f"{one.title} could not keep up with {queue.title}.")
+                text = f"{one.title} could not keep up with {queue.title}."
+                yield from (complete(run, suspect) for suspect in more_capacity(one, text))
         text = f"{queue.title} hands out only {queue['at_once']:,} at once, so its jobs piled up."
         for times in (2, 8):
             yield from raised(queue, "at_once", text, "{} at once", times)

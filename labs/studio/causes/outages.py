@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from labs.catalog.studio.design import Component, Wire
 from labs.catalog.studio.palette import ZONES
 from labs.studio import fixes
+from labs.studio.causes.components import complete
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.remedies import Suspect, with_settings
 
@@ -54,7 +55,7 @@ def single_points(run: Evidence) -> Iterator[Suspect]:
         return
     for component in filter(run.is_lost, run.components):
         if not _has_twin(run, component):
-            yield _single_point(component)
+            yield complete(run, _single_point(component))
     for wire in run.wires:
         first, *others = run.servers[wire.target]
         is_outside = run.ends(wire)[0].type.placed == "everywhere"
@@ -75,7 +76,7 @@ def _single_point(component: Component) -> Suspect:
     text = f"{component.title} is a single point of failure: it had no machine left to take over."
     if component.type.placed != "zones":
         return Suspect(component.id, text)
-    spread = replace(component, zones=ZONES)
+    spread = replace(component, zones=component.zones if component.zones[1:] else ZONES[:2])
     if component.part == "database":
         remedy, replicas = "a synchronous replica in another zone", max(1, component["replicas"])
         return with_settings(spread, text, remedy, replicas=replicas, synchronous=True)

@@ -44,8 +44,9 @@ def more_capacity(component: Component, text: str) -> Iterator[Suspect]:
     elif component.part == "queue":
         yield from raised(component, "jobs_max", text, "room for {} jobs")
     elif component.type.placed == "zones":
+        name = "shards" if component.part == "database" else "machines"
+        for times in (2, 4):
+            yield from raised(component, name, text, f"{{}} {name}", times)
         for size in (size for size in CORES if CORES[size] > CORES[component["size"]]):
             yield with_settings(component, text, f"the size {size}", size=size)
-        name = "shards" if component.part == "database" else "machines"
-        yield from raised(component, name, text, f"{{}} {name}")
     yield Suspect(component.id, text)

@@ -16,7 +16,7 @@ from academy.classes.models import Membership
 from academy.jobs import worker
 from academy.jobs.models import Job
 from academy.runtime.log_masking import masked
-from academy.studio import drafts, estimates, files, jobs, judgements, urls
+from academy.studio import drafts, estimates, files, jobs, judgements, passes, urls
 from academy.studio.models import Design, Exhibit, Judgement
 from labs.catalog.studio import LAB
 from labs.catalog.studio.design import plain
@@ -25,7 +25,7 @@ from labs.models import Run
 from labs.replay import sweeps
 from labs.runs import files as run_files
 from labs.studio import library
-from labs.studio.verdict import split_why
+from labs.studio.verdict import modernise
 from lessons.publishing import revisions
 from tests.exercise_cases import play
 from tests.quiz_source import quiz_of
@@ -335,8 +335,56 @@ def test_only_its_maker_names_an_exhibit(gallery, hers, as_user, person, alice, 
     assert not Exhibit.objects.exists()
 
 
-def test_what_ifs_are_separated_from_the_measurements_of_a_stored_verdict():
-    why = "It stores 3 GB. With 2 of its 4 machines, “A rush” fails. The p99 was 900 ms."
-    measured, what_if = split_why(why)
-    assert measured == "It stores 3 GB."
-    assert what_if.startswith("With 2 of its 4 machines, “A rush” would fail.")
+def test_an_earlier_verdict_gives_no_remedy_away_and_tells_of_no_hidden_failures():
+    why = (
+        "It stores 3 GB. Up to 167 requests failed there (“A rush”). "
+        "With 2 of its 4 machines, “A rush” fails. The p99 was 900 ms."
+    )
+    cause = "Shop was overloaded. With the size large, the same run meets the objectives."
+    shown = modernise({"boxes": [{"why": why}], "days": [{"cause": cause}]})
+    assert shown == {
+        "boxes": [{"why": "It stores 3 GB."}],
+        "days": [{"cause": "Shop was overloaded."}],
+    }
+
+
+def test_what_failed_last_is_played_first_and_shown_at_once(hers, monkeypatch):
+    url = drawn(hers, WEAK)
+    hers.post(f"{url}judge/")
+    Judgement.objects.update(state="done", verdict=EARLIER_VERDICT)
+    Job.objects.all().delete()
+    monkeypatch.setattr(jobs, "TURN_S", 0)
+    hers.post(f"{url}judge/")
+    assert worker.work("default")
+    page = hers.get(f"{url}judgement/").text
+    assert "The judge is running" in page and f"Missed:</span> {SECRET}" in page
+
+
+def test_the_remedy_comes_on_request_and_leaves_the_verdict_alone(hers):
+    url = drawn(hers, WEAK)
+    assert "for a verdict on this drawing first" in hers.post(f"{url}judge/", {"advise": 1}).text
+    hers.post(f"{url}judge/")
+    judge_all()
+    verdict, page = Judgement.objects.get().verdict, hers.get(url).text
+    assert "Suggest a remedy" in page and "With these changes" not in page
+    hers.post(f"{url}judge/", {"advise": 1})
+    page = hers.post(f"{url}judge/", {"cancel": 1}).text
+    assert "Suggest a remedy" in page and "Shop was overloaded" in page
+    assert "Position 1 in the queue" in hers.post(f"{url}judge/", {"advise": 1}).text
+    judge_all()
+    send(hers, f"{url}save/", design=STRONG, revision=1)
+    assert "With these changes, the design meets every scenario" in hers.get(url).text
+    assert Judgement.objects.get().verdict == verdict and not passes.list_passed(
+        Design.objects.get().user
+    )
+
+
+def test_a_link_shows_the_verdict_while_it_is_that_of_the_drawing(hers, client):
+    url = drawn(hers, WEAK)
+    link = re.search(r"/studio/shared/[^/]+/", hers.post(f"{url}share/").text)[0]
+    hers.post(f"{url}judge/")
+    Judgement.objects.update(state="done", verdict=EARLIER_VERDICT)
+    page = client.get(link).text
+    assert "<dd>25 %</dd>" in page and "Suggest a remedy" not in page
+    send(hers, f"{url}save/", design=STRONG, revision=1)
+    assert "<dd>25 %</dd>" not in client.get(link).text

@@ -1,0 +1,148 @@
+"""Advice on a design that has its verdict. It takes many more runs, so it waits to be asked.
+
+A design that misses a scenario is repaired one step at a time. Each step is tried on top of the
+earlier ones, and the result is judged like any design, so the advice is known to work as a whole.
+A design that meets every scenario is played again with less of each expensive component.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from itertools import islice
+from typing import Any
+
+from msgspec.structs import replace
+
+from labs.catalog.studio.brief import Brief, Scenario
+from labs.catalog.studio.design import Component, Design
+from labs.catalog.studio.meter import ITEMS
+from labs.catalog.studio.stats import ORDINARY_DAY
+from labs.engine.faults import words
+from labs.studio import explanations
+from labs.studio.judge import WITHOUT_CACHE_ASIDE, as_judged, judge, turn_off_cache_aside
+from labs.studio.repairs import describe_changes, list_repairs
+from labs.studio.scenario_run import ScenarioRun
+from labs.studio.trials import Trials
+from labs.studio.verdict import Advice, DesignVerdict, Progress, ScenarioResult
+
+SAVINGS_MAX = 8  # so many components, the most expensive ones, are tried with less
+STEPS_MAX = 10  # of a repair
+REMEDIES_MAX = 6  # so many are tried for one step
+NOT_FOUND = "The judge found no change that repairs this design. Start from the cause and its run."
+
+
+def advise(
+    design: Design,
+    brief: Brief,
+    verdict: DesignVerdict,
+    progress: Callable[[Progress], object] | None = None,
+    known: dict[str, Any] | None = None,
+) -> Advice:
+    """For a verdict with scenarios. `progress` and `known` are as in `judge`."""
+    design = as_judged(design)
+    trials = Trials(brief, verdict.seeds, progress, {} if known is None else known)
+    if not verdict.met:
+        return _repair(trials, design, verdict)
+    if WITHOUT_CACHE_ASIDE in verdict.text:
+        design = turn_off_cache_aside(design, brief)
+    return _find_savings(trials, design, verdict)
+
+
+def _repair(trials: Trials, design: Design, verdict: DesignVerdict) -> Advice:
+    """If some scenario stays missed, the advice goes as far as it helps and breaks nothing."""
+    missed = [day.name for day in verdict.days if not day.met]
+    tried, trials.total = [design], STEPS_MAX
+    while len(tried) <= STEPS_MAX and (miss := _find_miss(trials, tried[-1], missed)):
+        repaired = _take_step(trials, tried, *miss)
+        if repaired is None:
+            break
+        tried.append(repaired)
+        trials.done += 1
+    for repaired in reversed(tried[1:]):
+        result = _judge_again(trials, repaired)
+        still = {day.name for day in result.days if not day.met}
+        if still < set(missed):
+            steps = tuple(describe_changes(design, repaired))
+            return Advice(text=_summarise(result), steps=steps, design=repaired)
+    return Advice(text=NOT_FOUND)
+
+
+def _find_miss(
+    trials: Trials, design: Design, first: list[str]
+) -> tuple[Scenario, ScenarioRun] | None:
+    for scenario in trials.order_scenarios(first):
+        for turn in range(trials.count_runs(design, scenario)):
+            text = f"Checking “{scenario.title or scenario.name}”"
+            if not (run := trials.play(text, design, scenario, turn)).result.met:
+                return scenario, run
+    return None
+
+
+def _take_step(
+    trials: Trials, tried: list[Design], scenario: Scenario, missed: ScenarioRun
+) -> Design | None:
+    """The first remedy that saves the run within the budget, or else the one that helps most."""
+    repairs = (one for one in list_repairs(tried[-1], trials.brief, missed) if one[1] not in tried)
+    helpful = []
+    for suspect, design in islice(repairs, REMEDIES_MAX):
+        text = f"Trying {suspect.remedy}"
+        result = trials.play(text, design, scenario, missed.result.turn).result
+        if _measure_miss(result) >= _measure_miss(missed.result):
+            continue
+        meters = trials.play(text, design, ORDINARY_DAY, 0).components.values()
+        cost = sum(meter.get(item, 0) for meter in meters for item in ITEMS)
+        is_too_costly = cost > trials.brief.budget_dollars
+        if result.met and not is_too_costly:
+            return design
+        helpful.append((is_too_costly, _measure_miss(result), design))
+    return min(helpful, key=lambda one: one[:2])[2] if helpful else None
+
+
+def _measure_miss(result: ScenarioResult) -> tuple[bool, int, float]:
+    """Less is better. Unlike the credit, it tells a wide miss from a wider one."""
+    failed = max(0, result.availability_percent_min - result.availability_percent)
+    slow = max(0, result.p99_ms / result.p99_ms_max - 1)
+    return not result.met, result.lost_writes, failed + slow + result.late_jobs
+
+
+def _judge_again(trials: Trials, design: Design) -> DesignVerdict:
+    def report(progress: Progress) -> None:
+        if trials.progress:
+            trials.progress(replace(progress, done=trials.done, total=trials.total, days=()))
+
+    return judge(design, trials.brief, trials.seeds, report, explain=False, known=trials.known)
+
+
+def _summarise(repaired: DesignVerdict) -> str:
+    cost, budget = repaired.cost_dollars, repaired.budget_dollars
+    if missed := [f"“{day.title}”" for day in repaired.days if not day.met]:
+        return f"These changes help, but the design then still misses {words(missed)}."
+    return (
+        f"With these changes, the design meets every scenario for ${cost:,} a month. That is "
+        f"{'within' if cost <= budget else 'above'} the budget of ${budget:,}."
+    )
+
+
+def _find_savings(trials: Trials, design: Design, verdict: DesignVerdict) -> Advice:
+    components = {component.id: component for component in design.boxes}
+    dearest = [components[row.id] for row in verdict.boxes[:SAVINGS_MAX]]
+    steps, trials.total = [], len(dearest)
+    for component in dearest:
+        steps.append(f"{component.title}: {_try_with_less(trials, design, component)}")
+        trials.done += 1
+    text = "The judge tried each change alone. These experiments do not count towards the verdict."
+    return Advice(text=text, steps=tuple(steps))
+
+
+def _try_with_less(trials: Trials, design: Design, component: Component) -> str:
+    """A sentence about the first scenario that fails with less of this component."""
+    cheaper = explanations.cheaper(design, trials.brief, component)
+    if cheaper is None:
+        return explanations.duty(design, trials.brief, component)
+    less, other = cheaper
+    for scenario in trials.order_scenarios():
+        for turn in range(trials.count_turns(other, scenario)):
+            result = trials.play(f"Is {component.title} needed?", other, scenario, turn).result
+            if not result.met:
+                return f"{less}, “{result.title}” would fail. {result.text}"
+    return f"{less}, every scenario still passed in one try, so you may not need it all."
