@@ -26,3 +26,16 @@ class Brand(models.Model):
     @property
     def is_renamed(self) -> bool:
         return self.name != DEFAULT_NAME
+
+
+class Preparation(models.Model):
+    """`prepare` set the database up, or upgraded it. Older releases read these columns."""
+
+    version = models.CharField(max_length=40)
+    backup = models.TextField(blank=True)  # the path of the one that it made first
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return self.version

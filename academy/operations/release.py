@@ -9,14 +9,11 @@ from pathlib import Path
 
 from academy import version
 from academy.runtime.paths import INSTALLED
+from academy.version import parse_version
 from labs import catalog
 from labs.releases import freezing
 
 VERSION_FILE = Path(version.__file__)
-
-
-def parse_version(text: str) -> tuple[int, ...]:
-    return tuple(map(int, text.split(".")))
 
 
 def main(argv: list[str]) -> int:

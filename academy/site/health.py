@@ -12,6 +12,8 @@ from django.conf import settings
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
+from academy.version import VERSION, parse_version
+
 logger = logging.getLogger(__name__)
 SECONDS_MAX = 2
 
@@ -41,8 +43,12 @@ def migrations() -> str:
         if db.execute("SELECT to_regclass('django_migrations')").fetchone() == (None,):
             return "none applied; run manage.py migrate"
         applied = set(db.execute("SELECT app, name FROM django_migrations").fetchall())
-    missing = len(known_migrations() - applied)
-    return f"{missing} not applied; run manage.py migrate" if missing else "ok"
+        if missing := len(known_migrations() - applied):
+            return f"{missing} not applied; run manage.py migrate"
+        last = db.execute("SELECT version FROM academy_preparation ORDER BY id DESC").fetchone()
+    # Even without a migration, this version must write nothing before the upgrade's backup.
+    is_outdated = last and parse_version(last[0]) < parse_version(VERSION)
+    return "an earlier version prepared it; run manage.py prepare" if is_outdated else "ok"
 
 
 def database_connection() -> psycopg.Connection:

@@ -19,7 +19,7 @@ from academy.operations.upgrade.record import Record
 def site(data, monkeypatch):
     site, numbers = Mock(schema="old", code="first", content="Monday"), count()
 
-    def migrate(on_step):
+    def migrate(on_step, then):
         on_step("the migration shop.0002")
         site.migration()
         site.schema = "new"

@@ -6,6 +6,7 @@ import hashlib
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
+from shlex import quote
 from subprocess import PIPE, STDOUT, Popen
 from typing import Any
 
@@ -21,18 +22,20 @@ from academy.monitoring.workers import forget_workers
 from academy.operations.archive.load import known, named
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.processes import error_message
+from academy.operations.upgrade import versions
 from academy.operations.upgrade.attempt import Upgrade
 from academy.quizzes.preparation.tasks import stock_set_quizzes
 from academy.runtime.paths import HERE, TYPED, command_line
 from academy.site.database.roles import grant_jail_rights
+from academy.version import VERSION
 from labs.runs.versions import archive_own_labs
-from lessons.models import FileFault
+from lessons.models import FileFault, Lesson
 from lessons.publishing import fingerprints
 
 
 class Command(BaseCommand):
     help = (
-        "Bring the database, the course and the static files up to date. An upgrade backs up "
+        "Bring the database, the course and the static files up to date. Every upgrade backs up "
         "existing data first and names the backup."
     )
 
@@ -73,13 +76,18 @@ class Command(BaseCommand):
         executor = MigrationExecutor(connection)
         refuse_newer(executor.loader.applied_migrations)
         plan = executor.migration_plan(executor.loader.graph.leaf_nodes())
-        if not plan:
+        prepared_by = versions.read_prepared_version()
+        if not plan and prepared_by == VERSION:
             return
-        if executor.loader.applied_migrations:
+        # A restore or a plain `migrate` leaves no version, and neither did releases up to 0.7.1.
+        if executor.loader.applied_migrations and (plan or prepared_by or Lesson.objects.exists()):
             upgrade.migrate()
         else:
-            call_command("migrate", interactive=False, verbosity=0)
-        self.stdout.write(f"Database: {len(plan)} migrations applied.")
+            if plan:
+                call_command("migrate", interactive=False, verbosity=0)
+            versions.record_version()
+        if plan:
+            self.stdout.write(f"Database: {len(plan)} migrations applied.")
 
     def import_course(self, quick: bool) -> None:
         """An import that was quick or found faults is repeated at the next start."""
@@ -136,14 +144,28 @@ def refuse_newer(applied: Iterable[tuple[str, str]]) -> None:
     ours = known()
     # what is left of an app that this version no longer has is old, not new
     apps = {app for app, _ in ours}
-    newer = sorted(one for one in applied if one[0] in apps and one not in ours)
-    if newer:
-        raise CommandError(
-            "The database was upgraded by a newer version of Academy: this one does not know "
-            f"{named(newer)}. Nothing was changed. Update {HERE}, or restore the backup that "
-            f"was made before the upgrade: {TYPED} restore FILE --replace, where FILE is in "
-            f"{DataDirectory().backups}"
-        )
+    if newer := versions.list_newer():
+        difference = f"it has {newer[-1][0]}, and this is {VERSION}"
+        way_back = describe_way_back(newer[0][1])
+    elif unknown := sorted(one for one in applied if one[0] in apps and one not in ours):
+        difference = f"this one does not know {named(unknown)}"
+        way_back = describe_way_back("".join(row[1] for row in versions.list_preparations()[-1:]))
+    else:
+        return
+    raise CommandError(
+        f"The database was upgraded by a newer version of Academy: {difference}. Nothing was "
+        f"changed. Update {HERE}, or restore {way_back}"
+    )
+
+
+def describe_way_back(backup: str) -> str:
+    if backup and Path(backup).exists():
+        return f"the backup from before the upgrade: {TYPED} restore {quote(backup)} --replace"
+    elsewhere = f" The upgrade made {backup}, which is not on this machine now." if backup else ""
+    return (
+        f"a backup from before the upgrade: {TYPED} restore FILE --replace, where FILE is in "
+        f"{DataDirectory().backups}{elsewhere and '.'}{elsewhere}"
+    )
 
 
 def fingerprint() -> str:

@@ -14,7 +14,9 @@ from academy.operations.archive import file
 from academy.operations.archive.backup import COLUMNS, list_site_tables, names, tables
 from academy.operations.archive.file import ArchiveError, Manifest
 from academy.operations.archive.schema import migrate_atomically
+from academy.operations.upgrade import versions
 from academy.site.database.roles import grant_jail_rights
+from academy.version import VERSION
 
 BLOCK_BYTES = 1 << 20
 
@@ -55,6 +57,11 @@ def load(path: Path) -> list[str]:
         migrate_to(manifest)
         skipped = manifest.tables.keys() - tables() - list_site_tables()
         fill(archive, manifest.omit_tables(skipped))
+    if versions.list_newer():
+        raise ArchiveError(
+            f"The backup was made by Academy {versions.read_prepared_version()}, and this is "
+            f"{VERSION}. Update this checkout to the version that made it, or a newer one."
+        )
     migrate_atomically()
     grant_jail_rights()
     return sorted(skipped)

@@ -23,18 +23,21 @@ PAUSE_S, TRIES_MAX = 8, 30
 GAVE_WAY = (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected)
 
 
-def migrate_atomically(on_step: Callable[[str], None] = lambda step: None) -> None:
+def migrate_atomically(
+    on_step: Callable[[str], None] = lambda step: None, then: Callable[[], None] = lambda: None
+) -> None:
+    """`then` runs in the same transaction, after the last migration."""
     for _ in range(TRIES_MAX - 1):
         try:
-            return try_to_migrate(on_step)
+            return try_to_migrate(on_step, then)
         except OperationalError as error:
             if not isinstance(error.__cause__, GAVE_WAY):
                 raise
         time.sleep(PAUSE_S)
-    return try_to_migrate(on_step)
+    return try_to_migrate(on_step, then)
 
 
-def try_to_migrate(on_step: Callable[[str], None]) -> None:
+def try_to_migrate(on_step: Callable[[str], None], then: Callable[[], None]) -> None:
     class Command(migrate.Command):
         def migration_progress_callback(
             self, action: str, migration: Any = None, fake: bool = False
@@ -49,3 +52,4 @@ def try_to_migrate(on_step: Callable[[str], None]) -> None:
     with transaction.atomic(), connection.cursor() as cursor:
         cursor.execute("SELECT set_config('lock_timeout', %s, true)", [str(LOCK_TIMEOUT_MS)])
         call_command(Command(), interactive=False, verbosity=0)
+        then()

@@ -13,6 +13,7 @@ import inspect
 import os
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
+from functools import partial
 from pathlib import Path
 from typing import NoReturn
 
@@ -28,6 +29,7 @@ from academy.operations.archive.backup import backup, stamped
 from academy.operations.archive.schema import migrate_atomically
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.maintenance import UP_OPTIONS
+from academy.operations.upgrade import versions
 from academy.operations.upgrade.checkout import ask_git, find_old_revision
 from academy.operations.upgrade.record import Record, read_record, write_record
 from academy.operations.upgrade.report import describe_error, describe_failure
@@ -58,7 +60,9 @@ class Upgrade:
                 path = record.later_backup = self.replace_backup(record.later_backup)
             self.begin_step(record, "the migrations")
             self.say(f"Upgrading the database. The backup from before the upgrade is in {path}")
-            migrate_atomically(lambda step: self.begin_step(record, step))
+            migrate_atomically(
+                partial(self.begin_step, record), partial(versions.record_version, path)
+            )
 
     def has_run_since_failure(self) -> bool:
         """A release that does not know the record leaves it behind."""
@@ -141,8 +145,9 @@ def is_transient(error: BaseException | None) -> bool:
 
 
 def hash_schema() -> str:
+    """It includes the version, so an upgrade without a migration has the same way back."""
     applied = sorted(MigrationRecorder(connection).applied_migrations())
-    return hashlib.sha256(repr(applied).encode()).hexdigest()
+    return hashlib.sha256(f"{applied!r}{versions.read_prepared_version()}".encode()).hexdigest()
 
 
 def hash_code() -> str:

@@ -6,7 +6,7 @@ from academy.operations.launch.data_directory import DataDirectory, write_privat
 
 
 class Record(msgspec.Struct, kw_only=True):
-    old_schema: str  # a digest of the migrations that were applied before the upgrade
+    old_schema: str  # a digest of the database's migrations and version before the upgrade
     old_revision: str = ""  # of the code that ran before, as git names it
     code: str = ""  # a digest of the code that made the last attempt
     backup: str = ""  # has the old schema

@@ -10,6 +10,7 @@ from django.db.models import F
 
 from academy.jobs.models import Job
 from academy.management.commands import prepare
+from academy.operations.upgrade.versions import record_version
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.preparation import demand, tasks
@@ -144,6 +145,7 @@ def test_a_start_orders_the_runs_of_set_quizzes(version, taught, monkeypatch):
     QuizSchedule.objects.create(quiz=Quiz.objects.get(), school_class=taught())
     monkeypatch.setattr(prepare.Command, "import_course", lambda *_: None)
     assert not VariantStock.objects.exists()
+    record_version()
     call_command("prepare", "--without-static")
     assert VariantStock.objects.get().runs_wanted == RUNS_MAX
     assert Job.objects.filter(kind="variants").exists()
