@@ -40,6 +40,7 @@ def editor(ines, live_site):
     return ines
 
 
+@pytest.mark.budgeted
 def test_the_preview_follows_the_typing_and_its_lab_runs_on(editor):
     preview = editor.frame_locator("iframe[name=preview]")
     lab = preview.locator("lab-run").first
@@ -88,6 +89,7 @@ def test_a_text_that_is_too_large_stays_in_the_editor(editor):
     assert editor.evaluate(f"{ACE}.getValue().length") > 300_000
 
 
+@pytest.mark.budgeted
 def test_a_text_is_formatted_completed_and_filled_from_forms(new_lesson):
     page, preview = new_lesson, new_lesson.frame_locator("iframe[name=preview]")
     toolbar, help = page.locator(".editor-toolbar"), page.locator(".editor-help")

@@ -18,6 +18,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SLOW_MS = 30_000
 
 
+@pytest.mark.budgeted
 def test_a_question_with_variants_is_written_tried_and_edited(page, live_site):
     log_in(page, live_site, User.objects.create_user("ines", is_staff=True, is_superuser=True))
     page.goto(f"{live_site}/bank/")

@@ -82,6 +82,7 @@ def run_pytest(tmp_path, checkout):
     return run
 
 
+@pytest.mark.budgeted
 @pytest.mark.slow
 def test_pytest_repeats_the_last_failure_and_starts_no_servers_for_the_other_tests(run_pytest):
     assert "1 failed, 1 deselected" in run_pytest(PROBES, "-k", "without", FAIL="1")
@@ -260,6 +261,7 @@ def costly():
 """
 
 
+@pytest.mark.budgeted
 def test_a_run_on_two_processes_leaves_the_durations_of_its_files(tmp_path, checkout, monkeypatch):
     (tmp_path / "conftest.py").write_text(CLOCK)
     (tmp_path / "test_a.py").write_text("def test_5(): pass")
@@ -284,6 +286,7 @@ def test_a_run_on_two_processes_leaves_the_durations_of_its_files(tmp_path, chec
     assert recorded_seconds(tmp_path) == {"test_b.py": 21, "test_a.py": 15}
 
 
+@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("tiers", "arguments", "is_whole"),
     [
@@ -321,14 +324,17 @@ def files(tmp_path):
     )
 
 
+@pytest.mark.budgeted
 def test_long_files_start_first_and_files_with_a_browser_last(run_tiers, files):
     assert " ".join(run_tiers("slow")[0]) == "c_1 c_2 b_1 b_2 a_1 a_2 page_1 page_2"
 
 
+@pytest.mark.budgeted
 def test_a_seed_shuffles_the_files_and_their_tests(run_tiers, files):
     assert " ".join(run_tiers("slow", "--shuffle=3")[0]) == "b_2 b_1 a_1 a_2 c_1 c_2 page_2 page_1"
 
 
+@pytest.mark.budgeted
 def test_the_full_tier_is_shuffled_and_prints_the_seed_that_repeats_its_order(run_tiers, files):
     passed, output = run_tiers("quick slow full", "-pxdist.plugin", "-n1")
     seed = re.search(r"To repeat it, add: --shuffle (\d+)", output)[1]

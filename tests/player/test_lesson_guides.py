@@ -73,6 +73,7 @@ def list_paces():
     return [*covering(cases, lambda guide, block, number: {block.lab}), *slowest]
 
 
+@pytest.mark.budgeted
 @pytest.mark.parametrize(("guide", "block", "number"), list_paces())
 def test_a_guide_is_true_at_any_pace(engine_reader, guide, block, number):
     print(f"\n{block.name}, {guide.key}, reader {number}")
@@ -118,6 +119,7 @@ def test_a_stored_guide_is_played_with_its_former_controls(engine_reader, guide,
     play_guide(engine_reader, guide, block, Pace(3, guide))
 
 
+@pytest.mark.budgeted
 def test_a_result_that_is_no_longer_true_fails(engine_reader):
     text = parse(
         f"{LESSON}1. Slow it. {{see: speed >= 4 then errors < 1 then 20s}}\n\n   Fine.\n:::\n"
@@ -127,6 +129,7 @@ def test_a_result_that_is_no_longer_true_fails(engine_reader):
         play_guide(engine_reader, guide, text.labs[0], Pace(2, guide))
 
 
+@pytest.mark.budgeted
 def test_a_result_quotes_a_number_from_before_and_after_the_readers_action(engine_reader):
     text = parse(
         f"{LESSON}1. Slow it. {{see: speed >= 4 then p99 rises by 50%}}\n\n"
@@ -147,6 +150,7 @@ def test_a_result_quotes_a_number_from_before_and_after_the_readers_action(engin
     assert int(after.replace(",", "")) >= 1.49 * int(before)
 
 
+@pytest.mark.budgeted
 def test_a_figure_stands_still_until_the_reader_asks_to_watch(engine_reader):
     open_guide(engine_reader, "1. Look. {see: 3s}")
     engine_reader.pause(5_000_000)
@@ -155,6 +159,7 @@ def test_a_figure_stands_still_until_the_reader_asks_to_watch(engine_reader):
     assert engine_reader.advance(4_000_000, 0)
 
 
+@pytest.mark.budgeted
 def test_a_control_that_was_moved_before_the_prediction_still_makes_its_number_rise(engine_reader):
     asked = "1. Slower?\n   - [x] Yes\n   - [ ] No\n\n   "
     speed = open_guide(engine_reader, asked + "Slow it. {see: speed >= 4 then p99 rises by 500%}")
@@ -176,6 +181,7 @@ def test_a_number_from_before_the_readers_action_survives_a_reload(stage):
     assert reader.advance(5_000_000, 0)
 
 
+@pytest.mark.budgeted
 def test_a_step_that_names_a_node_can_undo_a_click_on_another(engine_reader):
     lesson = LESSON.replace("balancing", "request-path").replace(":numbers: p99, errors\n", "")
     text = parse(
@@ -192,6 +198,7 @@ def test_a_step_that_names_a_node_can_undo_a_click_on_another(engine_reader):
     assert engine_reader.advance(2_000_000, 0)
 
 
+@pytest.mark.budgeted
 def test_an_action_before_a_control_was_set_does_not_count(engine_reader):
     lesson = LESSON.replace("balancing", "caching").replace(":numbers: p99, errors\n", "")
     text = parse(
@@ -210,6 +217,7 @@ def test_an_action_before_a_control_was_set_does_not_count(engine_reader):
     assert engine_reader.advance(2_000_000, 0)
 
 
+@pytest.mark.budgeted
 def test_a_setting_that_the_reader_takes_back_is_asked_for_again(engine_reader):
     speed = open_guide(engine_reader, "1. Slow it. {see: speed >= 4 then 3s}")
     slow = option_for(speed, "speed >= 4")
@@ -222,6 +230,7 @@ def test_a_setting_that_the_reader_takes_back_is_asked_for_again(engine_reader):
     assert engine_reader.advance(1_000_000, 0)
 
 
+@pytest.mark.budgeted
 @pytest.mark.parametrize("words", ["Drag **Server 1**.", "Break it."])
 def test_a_step_may_ask_for_a_move_in_words_alone(engine_reader, words):
     speed = open_guide(engine_reader, f"1. {words} {{see: errors > 0}}")
@@ -234,6 +243,7 @@ def test_a_step_may_ask_for_a_move_in_words_alone(engine_reader, words):
     assert ("With your changes" in engine_reader.read()["words"]) == (speed["label"] not in words)
 
 
+@pytest.mark.budgeted
 def test_a_move_at_a_result_is_a_detour_except_after_the_last_step(engine_reader):
     steps = (
         "1. Slow it. {see: speed >= 4}\n\n   Slow.\n2. Speed it up. {see: speed <= 1}\n\n   Fast."
@@ -253,6 +263,7 @@ def test_a_move_at_a_result_is_a_detour_except_after_the_last_step(engine_reader
     assert "Fast." in reader.page.locator(".figure-task").inner_text()
 
 
+@pytest.mark.budgeted
 def test_a_second_click_does_not_count_for_the_next_step(engine_reader):
     lesson = LESSON.replace("balancing", "caching").replace(":numbers: p99, errors\n", "")
     step = "1. Remove it. {see: invalidate then 2s}\n"
@@ -266,6 +277,7 @@ def test_a_second_click_does_not_count_for_the_next_step(engine_reader):
     assert not engine_reader.advance(1_000_000, 1)
 
 
+@pytest.mark.budgeted
 def test_an_action_that_comes_too_early_can_be_undone(engine_reader):
     open_course_guide(engine_reader, "chain")
     engine_reader.click("[data-action=restore]")
@@ -275,6 +287,7 @@ def test_an_action_that_comes_too_early_can_be_undone(engine_reader):
     assert engine_reader.advance(STEP_US_MAX, 0)
 
 
+@pytest.mark.budgeted
 @pytest.mark.parametrize("clicks", [0, 2], ids=["at the result before", "at the instruction"])
 def test_playing_past_the_moment_that_a_step_needs_can_be_undone(engine_reader, clicks):
     open_course_guide(engine_reader, "clocks-lww")
@@ -287,6 +300,7 @@ def test_playing_past_the_moment_that_a_step_needs_can_be_undone(engine_reader, 
     assert engine_reader.read()["t_s"] < 2 and not is_playing(engine_reader.page)
 
 
+@pytest.mark.budgeted
 def test_an_untouched_figure_waits_instead_of_going_back_in_time(stage):
     reader = BrowserReader(stage)
     speed = open_guide(reader, "1. Slow it. {see: speed >= 4 then 1s}")
@@ -295,6 +309,7 @@ def test_an_untouched_figure_waits_instead_of_going_back_in_time(stage):
     expect(stage.page.locator(STRIP)).to_have_attribute("data-phase", "result")
 
 
+@pytest.mark.budgeted
 def test_a_replay_as_the_very_first_click_finds_the_drop_in_the_archive(engine_reader):
     open_course_guide(engine_reader, "pitr")
     engine_reader.click("[data-action=restore]")
@@ -303,6 +318,7 @@ def test_a_replay_as_the_very_first_click_finds_the_drop_in_the_archive(engine_r
     assert any("dropped_again" in mark for mark in marks)
 
 
+@pytest.mark.budgeted
 def test_stopping_one_node_too_many_is_a_detour(engine_reader):
     open_course_guide(engine_reader, "healing")
     engine_reader.advance(2_000_000)
@@ -312,6 +328,7 @@ def test_stopping_one_node_too_many_is_a_detour(engine_reader):
         assert read_phase(engine_reader.page) == phase
 
 
+@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("name", "asked", "other"),
     [
@@ -329,6 +346,7 @@ def test_the_same_action_with_other_arguments_is_a_detour(stage, name, asked, ot
     assert reader.advance(STEP_US_MAX, 0)
 
 
+@pytest.mark.budgeted
 @pytest.mark.parametrize("reloads", [False, True])
 def test_going_back_to_the_guide_restores_the_run(stage, reloads):
     reader, page = BrowserReader(stage), stage.page
@@ -347,6 +365,7 @@ def test_going_back_to_the_guide_restores_the_run(stage, reloads):
     expect(page.locator(".figure-number")).to_have_text(numbers)
 
 
+@pytest.mark.budgeted
 def test_going_back_from_a_first_move_returns_to_its_moment(stage):
     reader = BrowserReader(stage)
     speed = open_guide(reader, "1. Slow it. {see: speed >= 4 then 1s}")
@@ -359,6 +378,7 @@ def test_going_back_from_a_first_move_returns_to_its_moment(stage):
     assert reader.advance(2_000_000, 0)
 
 
+@pytest.mark.budgeted
 def test_a_trend_does_not_keep_the_values_of_a_detour(stage):
     reader, trend = BrowserReader(stage), stage.page.locator("[data-number=p99] path")
     speed = open_guide(reader, "1. Slow it. {see: speed >= 4 then 30s}")
@@ -372,6 +392,7 @@ def test_a_trend_does_not_keep_the_values_of_a_detour(stage):
     expect(trend).to_have_attribute("d", "")
 
 
+@pytest.mark.budgeted
 def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):
     open_guide(engine_reader, "1. Look. {see: errors > 100}")
     engine_reader.click(f"{STRIP} button")
@@ -380,17 +401,20 @@ def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):
     assert engine_reader.page.locator(STRIP).is_hidden()
 
 
+@pytest.mark.budgeted
 def test_a_step_that_cannot_be_reached_fails(engine_reader):
     text = parse(f"{LESSON}1. Look. {{see: 1s then errors > 100}}\n\n   It happened.\n:::\n")
     with pytest.raises(AssertionError, match="never shows 'errors > 100'"):
         play_guide(engine_reader, text.parts[-1], text.labs[0])
 
 
+@pytest.mark.budgeted
 @pytest.mark.parametrize(("guide", "block"), FOR_EACH_KIND_OF_STEP)
 def test_a_guide_can_be_played_to_its_end(stage, guide, block):
     play_guide(BrowserReader(stage), guide, block)
 
 
+@pytest.mark.budgeted
 def test_a_status_names_a_latency_target_only_beside_a_latency():
     for _, block in (case.values for case in GUIDES):
         lab, figure = find(block.lab), figure_in(block)
