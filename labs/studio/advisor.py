@@ -98,11 +98,11 @@ def _take_step(
     return min(helpful, key=lambda one: one[:2])[2] if helpful else None
 
 
-def _measure_miss(result: ScenarioResult) -> tuple[bool, int, float]:
+def _measure_miss(result: ScenarioResult) -> tuple[bool, int, int, float]:
     """Less is better. Unlike the credit, it tells a wide miss from a wider one."""
     failed = max(0, result.availability_percent_min - result.availability_percent)
     slow = max(0, result.p99_ms / result.p99_ms_max - 1)
-    return not result.met, result.lost_writes, failed + slow + result.late_jobs
+    return not result.met, result.anomalies, result.lost_writes, failed + slow + result.late_jobs
 
 
 def _judge_again(trials: Trials, design: Design) -> DesignVerdict:

@@ -18,6 +18,7 @@ from labs.engine.regions import PLACES
 from labs.studio import fixes
 from labs.studio.causes import Suspect
 from labs.studio.causes.calls import list_callers
+from labs.studio.causes.consistency import add_key
 from labs.studio.locks import find_locked
 from labs.studio.problems import problems
 from labs.studio.scenario_run import ScenarioRun
@@ -36,6 +37,8 @@ def list_repairs(design: Design, brief: Brief, missed: ScenarioRun) -> Iterator[
             repaired = changed(design, suspect.change)
         except ParameterError:  # it has too many components or wires
             continue
+        if brief.objectives.no_duplicates and _list_new_retries(design, repaired):
+            repaired = changed(repaired, add_key(repaired))
         # A closed setting goes back to its default, and a closed part stays, so that it blocks.
         for locked in list(find_locked(repaired, brief)):
             repaired = repaired if locked.fix.remove else changed(repaired, locked.fix)
@@ -46,11 +49,15 @@ def list_repairs(design: Design, brief: Brief, missed: ScenarioRun) -> Iterator[
             yield Repair(suspect, repaired)
 
 
+def _list_new_retries(before: Design, design: Design) -> list[Wire]:
+    attempts = {wire.id: wire["attempts"] for wire in before.wires}
+    return [wire for wire in design.wires if wire["attempts"] > attempts.get(wire.id, 1)]
+
+
 def _retry_in_one_layer(before: Design, design: Design, brief: Brief) -> Design:
     """Attempts multiply along a path, so a wire that gets more takes them from the others."""
-    wiring, attempts = Wiring(design, brief), {wire.id: wire["attempts"] for wire in before.wires}
-    retrying = [wire for wire in design.wires if wire["attempts"] > 1]
-    for wire in (wire for wire in retrying if wire["attempts"] > attempts.get(wire.id, 1)):
+    wiring, retrying = Wiring(design, brief), [one for one in design.wires if one["attempts"] > 1]
+    for wire in _list_new_retries(before, design):
         for other in retrying:
             if other in list_callers(wiring, wire) or wire in list_callers(wiring, other):
                 design = changed(design, fixes.rewired(other, attempts=1))

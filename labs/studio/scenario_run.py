@@ -136,6 +136,7 @@ def _result(
         availability_percent_min=stats.objectives.availability_percent,
         lost_writes=lost,
         late_jobs=late,
+        anomalies=len(anomalies),
         turn=turn,
         credit_percent=credit if missed else 100,
     )

@@ -57,6 +57,7 @@ class ScenarioResult(msgspec.Struct, frozen=True, kw_only=True):
     availability_percent_min: float
     lost_writes: int
     late_jobs: int
+    anomalies: int = 0  # kinds of duplicates and split brain
     turn: int = 0
     credit_percent: int = 0
     cause: str = ""

@@ -3,8 +3,9 @@
 A quiz follows corrections to the questions that it takes from the bank. If a change would give
 later students another maximum, other concepts or a key that they can memorise, the class keeps the
 earlier version. A quiz that was set before the built-in questions had variants keeps those too,
-until an instructor edits them, and the same holds where a release scores the same text differently.
-A release that only rewords or labels a question of the bank is no correction.
+until an instructor edits them, and the same holds where a release scores the same text differently
+or changes the built-in brief that a question names. A release that only rewords or labels a
+question of the bank is no correction.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ from academy.quizzes.models import QuizSchedule
 from lessons.content import course_files
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion, Quiz
+from lessons.questions.briefs import is_new_edition
 
 
 def list_slots(quiz: Quiz, kept_slots: list[dict[str, Any]] | None) -> list[dict[str, Any]]:
@@ -63,7 +65,7 @@ def follow_changes(changes: Mapping[str, tuple[int, int]], **kwargs: Any) -> Non
 
 def keeps_version(schedule: QuizSchedule, old: QuestionVersion, new: QuestionVersion) -> bool:
     uid = new.question.uid
-    if old.source == new.source and old.rule != new.rule:
+    if (old.source == new.source and old.rule != new.rule) or is_new_edition(old, new):
         return True
     if uid in schedule.quiz.borrowed_uids:
         return (is_built_in(new) and is_rewording(old, new)) or not is_correction(old, new)

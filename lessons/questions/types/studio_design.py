@@ -13,7 +13,7 @@ from labs.catalog.studio.brief import ORDINARY, Brief
 from labs.catalog.studio.design import plain
 from labs.catalog.studio.free_play import FREE_PLAY
 from labs.engine.errors import LabError, ParameterError
-from labs.studio import judge, library
+from labs.studio import editions, judge, library
 from labs.studio.brief_text import BriefError, parse_brief
 from lessons.questions.answer_statistics import Given, Way, by_part
 from lessons.questions.briefs import brief_of, spec_and_key
@@ -104,7 +104,11 @@ class StudioDesign(QuestionType):
         }
 
     def fits(self, question: Question, asked: Question, answer: Any) -> None:
-        """A changed brief fits if it has the same requests, none heavier, and no new provider."""
+        """A changed brief fits if it has the same requests, none heavier, and no new provider or
+        kind of demand.
+        """
+        if demands := editions.list_new_demands(brief_of(asked), brief_of(question)):
+            raise Unreadable(f"The design was drawn before the brief demanded {demands[0]}.")
         now, then = (
             {kind.name: kind for kind in brief_of(one).requests} for one in (question, asked)
         )
