@@ -6,13 +6,13 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from labs.catalog.studio.design import Component, Design, Wire, read
-from labs.catalog.studio.palette import CORES, WIRE
+from labs.catalog.studio.palette import CORES, OFFERED_BY, WIRE
 from labs.engine.errors import ParameterError
 from labs.studio.incidents.actions import Action, write_script
 from labs.studio.incidents.files import USERS, Setting, Variant, configure, find_service
 from labs.studio.incidents.judge import PostMortem, list_amplifiers
 
-FIXED = ("carries", "provider", "weight", "shards", "replicas", "synchronous", "aside")
+FIXED = ("carries", "provider", "weight", "shards", "replicas", "synchronous", "aside", *OFFERED_BY)
 CAPACITY = ("machines", "size")
 SUMMED_UP = (
     "machines",

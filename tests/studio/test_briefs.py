@@ -11,6 +11,8 @@ from labs.catalog.studio.brief import ORDINARY
 from labs.catalog.studio.design import Change, Wire, changed
 from labs.catalog.studio.prices import quote
 from labs.catalog.studio.stats import ORDINARY_DAY
+from labs.catalog.studio.wiring import Wiring
+from labs.studio import fixes
 from labs.studio.judge import judge, mark_percent
 from labs.studio.library import briefs, list_standalone, reference
 from labs.studio.problems import problems
@@ -43,13 +45,16 @@ def test_the_reference_design_meets_its_brief_under_every_seed(slug, seeds):
 
 def check_realistic(verdict, runs, brief):
     """Some scenario needs more than half of each component, unless it cannot be smaller."""
-    assert verdict.measured["machines"] <= max(6, verdict.measured["requests_per_s"] / 250)
+    assert verdict.measured["machines"] <= max(8, verdict.measured["requests_per_s"] / 250)
     crashes = {one.of for day in brief.days for one in day.incidents if one.what == "crash"}
+    fewest = dict.fromkeys(crashes, 2) | (
+        {"database": 3} if brief.objectives.no_split_brain else {}
+    )
     for one in reference(brief.slug).boxes:
         if one.type.placed != "zones" or brief.slug == "free-play":
             continue
         meters = [(run["result"]["name"], run["components"][one.id]) for run in runs]
-        is_smallest = quote(one, brief)["rent"] <= 60 * brief.scale * (1 + (one.part in crashes))
+        is_smallest = quote(one, brief)["rent"] <= 60 * brief.scale * fewest.get(one.part, 1)
         assert is_smallest or max(meter["peak_percent"] for _, meter in meters) > 50, one.id
         if one.part == "fleet":  # it needs little headroom, since it grows with the load
             usual = [m["busy_percent"] / m["rented_looks"] for day, m in meters if day == ORDINARY]
@@ -73,8 +78,9 @@ def check_realistic(verdict, runs, brief):
             ("ticket-sale", "queue", {}, ["opening", "bots", "slow-payment"]),
             ("video", "converter", {"most": 1}, ["premiere"]),
             ("sale-day", "shop", {"most": 3}, ["sale"]),
-            ("bank", "ledger", {"shards": 1}, ["pay-day"]),
+            ("bank", "ledger", {"shards": 1}, ["pay-day", "stall"]),
             ("bank", "ledger", {"replicas": 0}, ["dead-zone"]),
+            ("bank", "ledger", {"replicas": 1}, ["cut-zone", "dead-zone"]),
             ("social-network", "feeds", {}, ["final"]),
             ("social-network", "cdn", {}, ["ordinary", "final"]),
             ("messenger", "store-jp", {}, ["ordinary", "new-year"]),
@@ -90,6 +96,37 @@ def test_a_cheaper_design_without_one_idea_fails_on_the_day_that_needs_it(
     assert [scenario.name for scenario in verdict.days if not scenario.met] == failing
     assert verdict.cost_dollars < brief.budget_dollars
     assert verdict.mark_percent < 50
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("slug", WITH_STORY)
+def test_a_reference_retries_in_one_layer_and_its_brief_says_what_is_not_judged(slug):
+    design, brief = reference(slug), briefs()[slug]
+    wiring = Wiring(design, brief)
+    retrying = [wire for wire in design.wires if wire["attempts"] > 1]
+    for outer in retrying:
+        assert not [one for one in retrying if one.source in wiring.downstream(outer.target)]
+    assert brief.not_judged
+
+
+@pytest.mark.parametrize(
+    ("slug", "name", "wires", "timeout_ms"),
+    [
+        ("ticket-sale", "slow-payment", ("w6", "w7"), 10_000),
+        ("bank", "stall", ("w2",), 2_000),
+    ],
+)
+def test_long_timeouts_do_not_replace_the_idempotency_key(slug, name, wires, timeout_ms):
+    design, brief = lacking(slug, "people", {"idempotency_key": "per-attempt"}), briefs()[slug]
+    for wire in (wire for wire in design.wires if wire.id in wires):
+        design = changed(design, fixes.rewired(wire, timeout_ms=timeout_ms))
+    only = tuple(day for day in brief.days if day.name == name)
+    assert "twice" in judge(design, replace(brief, days=only), explain=False).days[-1].text
+
+
+def test_a_witness_can_replace_the_third_replica_of_the_bank():
+    design = lacking("bank", "ledger", {"replicas": 1, "witness": "frankfurt"})
+    assert judge(design, briefs()["bank"], (1,), explain=False).mark_percent == 100
 
 
 @pytest.mark.quick

@@ -54,7 +54,11 @@ def test_the_same_design_with_a_short_timeout_gets_full_marks():
         ("sale-day", "shop", {"most": 3}, "sale", "shop was overloaded"),
         ("sale-day", "w4", {"fallback": False}, "slow-tips", "and no fallback"),
         ("bank", "ledger", {"replicas": 0}, "dead-zone", "single point of failure"),
-        ("bank", "ledger", {"synchronous": False}, "dead-zone", "replicates asynchronously"),
+        ("bank", "ledger", {"failover": "timeout"}, "dead-zone", "replicates asynchronously"),
+        ("bank", "ledger", {"failover": "timeout"}, "cut-zone", "which is split brain"),
+        ("bank", "ledger", {"replicas": 1}, "cut-zone", "needs 2 of its 2 votes"),
+        ("bank", "people", {"idempotency_key": "none"}, "stall", "Without an idempotency key"),
+        ("bank", "w2", {"attempts": 1}, "cut-zone", "passed its health checks"),
         pytest.param(
             *("messenger", "dns", {"ttl_s": 60}, "dead-region", "time to live of 60 s"),
             marks=pytest.mark.slow,

@@ -117,7 +117,7 @@ def test_a_queue_redelivers_the_jobs_of_a_crashed_worker_however_long_the_timeou
         design = rewire(design, id, timeout_ms=10_000)
     run = play_incident(design, "crash", of="workers", for_s=1)
     assert "charged twice" in run.result.text and "stored twice" not in run.result.text
-    assert run.suspects[0].text.startswith("The queue jobs redelivers")
+    assert run.suspects[0].text.startswith("A job that is not confirmed is redelivered by jobs")
     keyed = changed(design, run.suspects[0].change)
     assert play_incident(keyed, "crash", of="workers", for_s=1).result.met
 

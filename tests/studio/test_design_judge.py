@@ -173,7 +173,8 @@ def test_a_run_past_its_limit_is_stopped_and_fails(monkeypatch):
 
 
 def test_each_box_has_a_reason_of_its_own_and_the_price_that_was_quoted():
-    design, brief = reference("ticket-sale"), replace(TICKETS, scale=100, sample=1)
+    design = lacking("ticket-sale", "database", {"replicas": 0})
+    brief = replace(TICKETS, scale=100, sample=1)
     verdict = judge(design, brief, (1,))
     rows = {component.id: component for component in verdict.boxes}
     advice = " ".join(advise(design, brief, verdict).steps)
@@ -191,7 +192,7 @@ def test_the_reasons_and_the_estimate_give_the_same_numbers():
     why = {component.id: component.why for component in verdict.boxes}["database"]
     assert f"It stores {round(verdict.measured['storage_gb']):,} GB in all" in why
     assert "per second in each of 100 cells" in why
-    assert verdict.measured["machines"] == 100 * (3 + 2)  # the limiter has two
+    assert verdict.measured["machines"] == 100 * (5 + 2)  # the limiter has two
 
 
 @pytest.mark.parametrize(("size", "met"), [("large", True), ("small", False)])

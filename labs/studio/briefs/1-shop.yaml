@@ -8,6 +8,9 @@ story: |-
   A machine of the service can crash. A few requests may then fail, but only for three seconds. Where do the others go?
 
   The reviews sometimes take many seconds, and a page without them is better than no page. How long should the service wait, and what should it do then? Select its wire to the provider to decide that.
+not_judged: >-
+  An order takes no payment and the tea never runs out. Nothing checks whether a retry stores an
+  order twice, and the database never fails.
 users:
   - {region: washington, peak_per_s: 20}
 requests:

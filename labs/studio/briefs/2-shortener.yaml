@@ -5,6 +5,9 @@ story: >-
   must reach your service, because customers pay for the count. When a link goes viral, traffic
   spikes to about five times the usual peak, which happens for about ten hours a month. An instance
   of the service can crash at any time.
+not_judged: >-
+  Nothing checks that short links are unique, or that a retry counts a click only once. The database
+  never fails.
 sample: 25
 users:
   - {region: washington, peak_per_s: 40}

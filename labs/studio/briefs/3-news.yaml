@@ -5,6 +5,9 @@ story: >-
   search is different, so no cache can answer it. For about ten hours a month, big news brings three
   times as many readers. Attackers also flood the site from a few IP addresses for about forty hours
   a month. You pay for their requests too.
+not_judged: >-
+  No article is ever corrected, so caches need no invalidation. No machine fails, and the attackers
+  use few addresses.
 sample: 5
 users:
   - {region: london, peak_per_s: 20}

@@ -5,6 +5,9 @@ story: >-
   round trips, so distance counts several times. An upload is acknowledged when it is stored. It
   must also be transcoded, which is slow and may run as a background job. Once a month a premiere
   brings three times as many people for a day, and sometimes the object store is slow.
+not_judged: >-
+  Nothing checks whether a redelivered job transcodes a clip twice. No machine or region fails, and
+  every clip has one quality.
 sample: 2
 users:
   - {region: washington, peak_per_s: 16, utc_offset: -5}

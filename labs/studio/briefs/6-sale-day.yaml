@@ -5,6 +5,9 @@ story: >-
   take many seconds, and then a page without them is better than no page. On the monthly sale day
   traffic grows steadily to five times the usual peak. The budget does not pay for that many
   machines all month.
+not_judged: >-
+  An order takes no payment and the stock never runs out. Nothing checks whether a retry stores an
+  order twice, and no machine fails.
 sample: 5
 users:
   - {region: dallas, peak_per_s: 20}

@@ -5,6 +5,10 @@ story: >-
   the world. A message may be stored and delivered up to 20 seconds after the phone says "sent", but
   it must arrive. At New Year three times as many people come. A whole region can be down for a
   while, and its users must fail over to another one within four seconds.
+not_judged: >-
+  Nothing checks the order of messages, or whether one is delivered twice. Regions fail, but are
+  never cut off from each other, so failover needs no majority here. A real messenger needs message
+  ids and a majority.
 scale: 5
 sample: 25
 users:

@@ -7,6 +7,9 @@ story: >-
   followers' feeds. Friends must see it within three seconds. A star has so many followers that this
   job is twenty times larger, and it may take a minute. During a cup final, four times as many people
   come.
+not_judged: >-
+  Fan-out is a job of a fixed size, so you cannot choose fan-out on read for the stars. Nothing
+  checks whether a post reaches a feed twice, and no machine fails.
 sample: 2
 users:
   - {region: johannesburg, peak_per_s: 25, utc_offset: 2}

@@ -14,11 +14,12 @@ from labs.studio.causes.remedies import Suspect as Suspect
 RULES = (
     consistency.find_split_brain,
     consistency.find_duplicates,
+    consistency.find_lone_leaders,
     consistency.find_lost_majority,
     outages.lost_writes,
     outages.lost_region,
     outages.single_points,
-    consistency.find_stranded_services,
+    consistency.find_missing_retries,
     load.limiters,
     load.flood,
     calls.providers,

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from labs.catalog.studio.design import Change, Component, Design
+from labs.catalog.studio.design import Change, Component, Design, Wire
 from labs.catalog.studio.majority import NO_MAJORITY
 from labs.catalog.studio.palette import (
     COMPUTE,
@@ -33,6 +33,7 @@ FAULT_DOMAINS = {
     "cut-leader": "id",
     "crash": "id",
 }
+ATTEMPTS, ATTEMPT_MS = 4, 800  # together they outlast an election
 
 
 def add_key(design: Design) -> Change:
@@ -73,7 +74,7 @@ def _list_repeaters(run: Evidence, stores: list[Component]) -> list[str]:
         if wire["hedge_ms"]:
             found.append(f"{run.name(wire)} hedges")
         if source.part == "queue":
-            found.append(f"the queue {source.title} redelivers a job that is not confirmed")
+            found.append(f"a job that is not confirmed is redelivered by {source.title}")
     return list(dict.fromkeys(found))
 
 
@@ -101,6 +102,14 @@ def find_lost_majority(run: Evidence) -> Iterator[Suspect]:
                 f"{leader.title} needs {votes // 2 + 1} of its {votes} votes, and only "
                 f"{votes - most} stayed in contact. Without a majority it refused requests."
             )
+            yield _propose_majority(run, leader, text)
+
+
+def find_lone_leaders(run: Evidence) -> Iterator[Suspect]:
+    """One more replica would survive this incident, but would get two leaders in a partition."""
+    if run.stats.objectives.no_split_brain and not run.happens("dead-region"):
+        for leader in filter(run.is_lost, _list_leaders(run)):
+            text = f"{leader.title} is a single point of failure: no replica was left to take over."
             yield _propose_majority(run, leader, text)
 
 
@@ -142,20 +151,30 @@ def _propose_majority(run: Evidence, leader: Component, text: str) -> Suspect:
     return Suspect(leader.id, text, words(remedies), Change(boxes=(fixed,)))
 
 
-def find_stranded_services(run: Evidence) -> Iterator[Suspect]:
-    """A machine that is cut off from the data still passes the balancer's health checks."""
-    if not run.happens("cut-zone"):
+def find_missing_retries(run: Evidence) -> Iterator[Suspect]:
+    """Only a retry hides an election, or a machine that is cut off but passes its health checks.
+    The balancer is the best layer for it, because it can choose another machine.
+    """
+    services = run.of_type(*COMPUTE)
+    zones = {server.config.zone for one in services for server in run.servers[one.id]}
+    if run.happens("cut-zone") and len(zones) > 1:
+        trouble = "A machine could not reach the other zones, although it passed its health checks"
+    elif any(reason.startswith(NO_MAJORITY) for reason in run.stats.reasons):
+        trouble = "The database refused requests while it elected a new leader"
+    else:
         return
-    for wire in run.wires:
-        source, target = run.ends(wire)
-        if source.part not in PROXIES or target.part not in COMPUTE or wire["attempts"] > 1:
+    balanced = [wire for wire in run.wires if _joins(run, wire, PROXIES, COMPUTE)]
+    direct = [wire for wire in run.wires if _joins(run, wire, COMPUTE, ("database",))]
+    for wire in balanced or direct:
+        attempts, timeout_ms = wire["attempts"], min(wire["timeout_ms"], ATTEMPT_MS)
+        if (attempts, timeout_ms) == (ATTEMPTS, wire["timeout_ms"]):
             continue
-        if len({server.config.zone for server in run.servers[target.id]}) > 1:
-            text = (
-                f"A machine of {target.title} could not reach the other zones, but it passed its "
-                f"health checks, and {run.name(wire)} does not retry on another machine."
-            )
-            change, remedy = fixes.rewired(wire, attempts=4), "4 attempts on that wire"
-            if run.stats.objectives.no_duplicates:
-                change = replace(change, boxes=add_key(run.design).boxes)
-            yield Suspect(wire.id, text, remedy, change)
+        has = f"{attempts} attempts of {wire['timeout_ms']:,} ms" if attempts > 1 else "no retries"
+        change = fixes.rewired(wire, attempts=ATTEMPTS, timeout_ms=timeout_ms)
+        remedy = f"{ATTEMPTS} attempts of {timeout_ms:,} ms on that wire"
+        yield Suspect(wire.id, f"{trouble}, and {run.name(wire)} has {has}.", remedy, change)
+
+
+def _joins(run: Evidence, wire: Wire, sources: tuple[str, ...], targets: tuple[str, ...]) -> bool:
+    source, target = run.ends(wire)
+    return source.part in sources and target.part in targets
