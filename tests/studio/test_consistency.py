@@ -233,8 +233,9 @@ def test_a_witness_costs_a_small_machine_and_needs_failover_by_majority():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seeds", [repeats(range(6), range(200))], ids=len)
+@pytest.mark.parametrize("seeds", [repeats((1, 2, 3, 4, 5, 68), range(200))], ids=len)
 def test_no_sequence_of_faults_makes_a_majority_lose_or_repeat_a_write(seeds):
+    """With the seed 68, a replica with an old log takes one vote from the winner in every term."""
     for seed in seeds:
         dice = Random(seed)
         replicas, witness = dice.choice([(1, "frankfurt"), (2, "none"), (3, "tokyo"), (4, "none")])

@@ -75,6 +75,7 @@ class MajorityDatabase(Database):
 
     class Memory(Database.Memory):
         heard_us: int = 0  # from a leader, or from the candidate that got its vote
+        rival_term: int = 0  # the highest term in which a voter has refused it
         contacts: dict[str, int] = {}  # by voter: when the last message that it answered was sent
         lengths: dict[str, int] = {}  # by voter: how much of this term's log it has
 
@@ -195,6 +196,9 @@ class MajorityDatabase(Database):
 
     def campaign(self, ctx: Context) -> None:
         disk = self.disk
+        if self.memory.rival_term > disk.term:  # it has lost this term, and waits for the next
+            self.follow("", self.memory.rival_term, ctx)
+            return
         disk.leader = ""
         ctx.set_timer("elect", CAMPAIGN_US)
         request = RequestVote(disk.term + 1, disk.log_term, disk.log.length, ctx.monotonic_us)
@@ -221,8 +225,9 @@ class MajorityDatabase(Database):
         if vote.granted:
             self.memory.contacts[src] = vote.sent_us
             self.count_votes(ctx)
-        else:
-            self.follow("", vote.term, ctx)
+        else:  # the other votes may still be enough, so they get time to arrive
+            self.memory.rival_term = max(vote.term, self.memory.rival_term)
+            ctx.set_timer("elect", LOOK_US)
 
     def count_votes(self, ctx: Context) -> None:
         """The votes for a candidate are its first lease."""
