@@ -40,11 +40,12 @@ from labs.urls import websocket_urlpatterns  # noqa: E402
 
 
 async def watch_site() -> None:
-    await asyncio.gather(heartbeat.keep_beating(), watcher.keep_watching())
+    await asyncio.gather(heartbeat.keep_beating(), watcher.keep_watching(pages.slots.is_stuck))
 
 
 http = Handler()
-files_and_pages = StaticServer(PageQueue(WatchConversions(SimulateOnWorkers(http))))
+pages = PageQueue(WatchConversions(SimulateOnWorkers(http)))
+files_and_pages = StaticServer(pages)
 application = ProtocolTypeRouter(
     {
         "http": BodyLimit(files_and_pages, may_upload=may_upload),

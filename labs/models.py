@@ -11,6 +11,7 @@ from django.conf import settings
 from django.db import models
 from django.utils import timezone
 
+from labs import clock
 from labs.places import PlaceField
 
 
@@ -73,7 +74,7 @@ class Run(models.Model):
         "self", on_delete=models.SET_NULL, null=True, blank=True, related_name="branches"
     )
     branched_at_us = models.BigIntegerField(null=True, blank=True)
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
     used_at = models.DateTimeField(default=timezone.now, help_text="When somebody last played it.")
 
     class Meta:
@@ -147,7 +148,7 @@ class RunCommand(models.Model):
     at_us = models.BigIntegerField()
     action = models.CharField(max_length=40)
     args = models.JSONField(default=dict)
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = ["seq"]
@@ -170,7 +171,7 @@ class LabTried(models.Model):
     )
     lab = models.CharField(max_length=40)
     place = PlaceField(max_length=120)
-    tried_at = models.DateTimeField(auto_now_add=True)
+    tried_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ()
@@ -200,7 +201,7 @@ class ChallengePassed(models.Model):
     taken_on = models.BooleanField(
         default=True, db_default=True, help_text="The run was started for this challenge."
     )
-    passed_at = models.DateTimeField(auto_now_add=True)
+    passed_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ()
@@ -229,7 +230,7 @@ class Poster(models.Model):
     key = models.CharField(max_length=64, unique=True)
     lab = models.CharField(max_length=40)
     frame = models.TextField()
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     def __str__(self) -> str:
         return f"{self.lab} {self.key[:8]}"
@@ -242,7 +243,7 @@ class LabArchive(models.Model):
     engine_version = models.PositiveIntegerField()
     labs = models.JSONField(help_text="The version of each lab, by its slug.")
     data = models.BinaryField()
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ()
@@ -263,7 +264,7 @@ class LabFault(models.Model):
     owner = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.CASCADE, null=True, db_constraint=False, related_name="+"
     )
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ("view", "delete")

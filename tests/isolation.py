@@ -18,6 +18,7 @@ from academy.celery import app
 from academy.models import Brand
 from academy.monitoring.alerts import state as alert_state
 from academy.web import rush
+from labs import clock
 from labs.live import redis_client
 
 URLS = ("REDIS_BROKER_URL", "REDIS_CHUNKS_URL")
@@ -69,6 +70,6 @@ def empty_memory():
     for name in list(locmem._caches):
         locmem.LocMemCache(name, {}).clear()
     alert_state.memory.clear()
-    rush.ends_at_s = 0
+    rush.ends_at_s = clock.offset_s = 0
     # It never expires by itself, so the number of a page's queries does not depend on the time.
     brand_memory.last, brand_memory.loaded_s = Brand(), float("inf")

@@ -9,7 +9,6 @@ from django.http import HttpRequest, HttpResponse
 from django.http.request import split_domain_port
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -19,6 +18,7 @@ from academy.calendars.models import Feed
 from academy.classes import codes
 from academy.learning.agendas import list_agendas
 from academy.learning.paths import Path, find_path
+from labs import clock
 
 REFRESH = timedelta(hours=1)  # a wish, which many applications ignore
 UTC_ZONE = """BEGIN:VTIMEZONE
@@ -45,7 +45,7 @@ def calendar(request: HttpRequest) -> HttpResponse:
         elif not user.is_guest:
             Feed.objects.update_or_create(user=user, defaults={"token": codes.new_token()})
         return redirect("calendars:calendar")
-    own, now = Feed.objects.filter(user=user).first(), timezone.now()
+    own, now = Feed.objects.filter(user=user).first(), clock.now()
     address = request.build_absolute_uri(reverse("calendars:feed", args=[own.token])) if own else ""
     agendas = list_agendas(find_path(request))
     page = {
@@ -72,7 +72,7 @@ def feed(request: HttpRequest, token: str) -> HttpResponse:
     for deadline in deadlines.list_events(list_agendas(Path(user))):
         event, address = icalendar.Event(), request.build_absolute_uri(deadline.path)
         event.add("uid", f"{deadline.key}@{host}")
-        event.add("dtstamp", timezone.now())
+        event.add("dtstamp", clock.now())
         event.add("dtstart", deadline.at.astimezone(UTC))
         event.add("summary", f"{deadline.title} ({deadline.school_class})")
         event.add("description", "\n".join([*deadline.list_parts(), address]))

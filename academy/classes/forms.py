@@ -9,12 +9,12 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.utils import timezone
 
 from academy.classes import names, sections, time_zones
 from academy.classes.access import STAFF
 from academy.classes.models import Membership, Role, SchoolClass, Section
 from academy.classes.roster import NAME_MAX, problem_of_text
+from labs import clock
 
 WALL_FORMAT = "%Y-%m-%dT%H:%M"
 WALL_INPUTS = [WALL_FORMAT, "%Y-%m-%d %H:%M"]
@@ -46,7 +46,7 @@ class WallField(forms.CharField):
                 wall = datetime.strptime(text, pattern)  # naive: its zone is the class's
             except ValueError:
                 continue
-            if abs(wall.year - timezone.now().year) > YEARS_OFF_MAX:
+            if abs(wall.year - clock.now().year) > YEARS_OFF_MAX:
                 raise ValidationError(
                     f"{wall.year} is more than {YEARS_OFF_MAX} years away. Expected: a year "
                     "near this one."
@@ -135,7 +135,7 @@ class CodeForm(forms.Form):
     def clean_expires_at(self) -> datetime | None:
         wall = self.cleaned_data["expires_at"]
         at = time_zones.moment(wall, self.school_class.zone) if wall else None
-        if at is not None and at <= timezone.now():
+        if at is not None and at <= clock.now():
             raise ValidationError("This time has passed. Expected: a time in the future, or none.")
         return at
 

@@ -12,13 +12,13 @@ from typing import Any
 
 from django.db import transaction
 from django.db.models import QuerySet
-from django.utils import timezone
 
 from academy.classes import codes, matching, member_details, member_names, names, signals
 from academy.classes.access import is_somebody, may_open_classes
 from academy.classes.admission import enrolling, hold_attempts, new_enrolment
 from academy.classes.models import Invitation, JoinMethod, Membership, Role, SchoolClass
 from academy.site.refusals import Refused
+from labs import clock
 
 MEMBERS_MAX = 2_500  # of a class
 CLASSES_MAX = 200  # opened by one person and not archived
@@ -72,7 +72,7 @@ def open_class(user: Any, school_class: SchoolClass) -> SchoolClass:
         user=user,
         role=Role.INSTRUCTOR,
         how=JoinMethod.HAND,
-        agreed_at=timezone.now(),
+        agreed_at=clock.now(),
     )
     return school_class
 
@@ -125,7 +125,7 @@ def join_by_link(user: Any, token: str) -> tuple[Membership, bool]:
 def invitation(token: str) -> Invitation | None:
     """The invitation that a link opens, while it does."""
     live = Invitation.objects.filter(
-        used_at=None, token_expires_at__gt=timezone.now(), school_class__archived_at=None
+        used_at=None, token_expires_at__gt=clock.now(), school_class__archived_at=None
     )
     return live.select_related("school_class").filter(token_hash=codes.token_hash(token)).first()
 
@@ -157,7 +157,7 @@ def enrol(
         )
     if school_class.memberships.count() >= MEMBERS_MAX:
         raise Refused(f"This class is full: it has {MEMBERS_MAX} members, which is the limit.")
-    agreed_at = timezone.now() if by_oneself else None
+    agreed_at = clock.now() if by_oneself else None
     with enrolling(school_class, [user]):
         made = new_enrolment(school_class, user, how, listed_as, agreed_at)
     if by_oneself:
@@ -198,7 +198,7 @@ def _agree(held: Membership) -> bool:
     if held.agreed_at is not None:
         return False
     hold_attempts(held.school_class, [held.user_id])
-    held.agreed_at, held.dropped_at, held.is_asked_back = timezone.now(), None, False
+    held.agreed_at, held.dropped_at, held.is_asked_back = clock.now(), None, False
     held.save(update_fields=["agreed_at", "dropped_at", "is_asked_back"])
     _arrived(held)
     return True
@@ -226,7 +226,7 @@ def leave(membership: Membership, *, removed: bool = False) -> None:
         enrolment.delete()
         return
     enrolment.role, enrolment.agreed_at, enrolment.is_asked_back = Role.STUDENT, None, False
-    enrolment.dropped_at = enrolment.dropped_at or timezone.now()
+    enrolment.dropped_at = enrolment.dropped_at or clock.now()
     enrolment.progress_notice_at = None
     enrolment.save()
     enrolment.assists.all().delete()
@@ -260,7 +260,7 @@ def note_progress_notice(enrolment: Membership) -> None:
     """The student has confirmed a page that says what the staff see of their progress."""
     waiting = Membership.objects.filter(pk=enrolment.pk, progress_notice_at=None)
     shown = waiting.filter(role=Role.STUDENT, school_class__shows_progress=True)
-    shown.update(progress_notice_at=timezone.now())
+    shown.update(progress_notice_at=clock.now())
 
 
 def check_an_instructor_stays(membership: Membership) -> None:
@@ -301,7 +301,7 @@ def switch_code_off(school_class: SchoolClass) -> None:
 def archive(school_class: SchoolClass) -> None:
     """Over. Its code and its invitations open nothing from now on; its pages can still be read."""
     held = lock(school_class.pk)
-    held.archived_at = held.archived_at or timezone.now()
+    held.archived_at = held.archived_at or clock.now()
     held.join_code = held.code_expires_at = None
     held.save()
 
@@ -393,7 +393,7 @@ def make_links(
     lock(school_class.pk)
     open_ones = chosen.filter(used_at=None).select_related("section")
     found = [(one, codes.new_token()) for one in names.by_last_name(open_ones)]
-    ends = timezone.now() + timedelta(days=INVITATION_DAYS)
+    ends = clock.now() + timedelta(days=INVITATION_DAYS)
     for one, token in found:
         one.token_hash, one.token_expires_at = codes.token_hash(token), ends
     Invitation.objects.bulk_update(

@@ -11,11 +11,11 @@ from django.conf import settings
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
-from django.utils import timezone
 from django.utils.functional import cached_property
 
 from academy.classes import names
 from academy.classes.time_zones import check_name
+from labs import clock
 
 TIME_FACTOR_MAX = Decimal(5)
 EXTRA_ATTEMPTS_MAX = 10
@@ -34,7 +34,7 @@ class SchoolClass(models.Model):
     created_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.SET_NULL, related_name="+"
     )
-    created_at = models.DateTimeField(auto_now_add=True, editable=False)
+    created_at = clock.DateTimeField(auto_now_add=True, editable=False)
     # nothing in an archived class changes, and its staff see no runs
     archived_at = models.DateTimeField(null=True, blank=True)
     # Whether its staff see which items of the plan are done. The database's default is for the
@@ -94,7 +94,7 @@ class SchoolClass(models.Model):
 
     @property
     def code_is_open(self) -> bool:
-        expired = self.code_expires_at is not None and self.code_expires_at <= timezone.now()
+        expired = self.code_expires_at is not None and self.code_expires_at <= clock.now()
         return bool(self.join_code) and not expired and not self.archived
 
 
@@ -197,7 +197,7 @@ class Membership(RosterDetails):
     email = models.EmailField(blank=True, default="", db_default="")
     # somebody else changed `listed_as`, and the member was not told yet
     name_is_news = models.BooleanField(default=False, editable=False)
-    joined_at = models.DateTimeField(auto_now_add=True)
+    joined_at = clock.DateTimeField(auto_now_add=True)
     # Who was put in by others is only asked: until they agree the enrolment gives nobody anything,
     # them and the class's staff included.
     agreed_at = models.DateTimeField(null=True, blank=True)
@@ -256,7 +256,7 @@ class Removal(models.Model):
 
     school_class = models.ForeignKey(SchoolClass, on_delete=models.CASCADE, related_name="removals")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ()
@@ -299,7 +299,7 @@ class Invitation(RosterDetails):
     username = models.CharField(max_length=150, blank=True)
     token_hash = models.CharField(max_length=64, unique=True, null=True, blank=True, editable=False)
     token_expires_at = models.DateTimeField(null=True, blank=True, editable=False)
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
     used_by = models.ForeignKey(
         Membership, null=True, blank=True, on_delete=models.SET_NULL, related_name="+"
     )

@@ -17,7 +17,6 @@ from django.db import transaction
 from django.db.models import Count
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils import timezone
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from academy.accounts.models import User
@@ -38,6 +37,7 @@ from academy.classes.models import JoinMethod, Membership, Role, SchoolClass
 from academy.classes.views import in_order
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
+from labs import clock
 from labs.models import Run
 from labs.pages.runs import titles
 
@@ -52,7 +52,7 @@ def first_error(form: Any) -> str:
 @contextmanager
 def report_closed_work(request: HttpRequest, school_class: SchoolClass) -> Iterator[None]:
     """Around a change of sections. Says which quizzes it did not reopen."""
-    since = timezone.now()
+    since = clock.now()
     yield
     kept = school_class.quiz_schedules.filter(
         overrides__reason=KEPT_CLOSED, overrides__created_at__gte=since

@@ -21,6 +21,7 @@ from academy.exercises.workspaces import Workspace
 from academy.judging import requests
 from academy.quizzes.pages.assignments import PRACTICE
 from academy.site.refusals import Refused
+from academy.web.save_order import SaveOrder, read_order
 from labs.models import Run
 from lessons.questions.model import Unreadable
 from lessons.questions.programs import find_module, read_source
@@ -43,7 +44,8 @@ def save(request: HttpRequest, workspace: Workspace) -> HttpResponse:
         if "source" not in request.POST:
             raise Refused("No code arrived. Reload the page.")
         source = read_source(request.POST["source"])
-        answer = act(replace(workspace, user=ensure_user(request)), source, request.POST)
+        workspace = replace(workspace, user=ensure_user(request))
+        answer = act(workspace, source, request.POST, read_order(request))
     except (Refused, Unreadable) as error:
         if by_script:
             return JsonResponse({"text": str(error)}, status=422)
@@ -56,13 +58,13 @@ def save(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     return redirect(workspace.url)
 
 
-def act(workspace: Workspace, source: str, fields: QueryDict) -> dict[str, Any]:
+def act(workspace: Workspace, source: str, fields: QueryDict, order: SaveOrder) -> dict[str, Any]:
     base, before = fields.get("base", ""), workspace.source
     known = before in (source, workspace.exercise.starter.text) or base == versions.digest(before)
     answer: dict[str, Any] = {"user": workspace.user.pk, "text": "" if known else OTHER_PAGE}
     kinds = {"save": Version.Kind.SAVED, "run": Version.Kind.SUBMITTED}
     kind = next((kinds[button] for button in kinds if button in fields), Version.Kind.AUTOMATIC)
-    version = versions.save(workspace, source, kind, base)
+    version = versions.save(workspace, source, kind, base, order)
     try:
         if "restore" in fields:
             version = versions.restore(workspace, fields.get("restore", ""))

@@ -10,6 +10,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from academy.judging.models import OPEN, JudgeRequest, State
+from labs import clock
 
 
 class Code(models.Model):
@@ -111,7 +112,7 @@ class Token(models.Model):
     name = models.CharField(max_length=60)
     digest = models.CharField(max_length=64, unique=True)  # of the secret
     session_hash = models.CharField(max_length=64)  # of the user, when the token was created
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
     reads_practice = models.BooleanField(default=False, db_default=False)  # its verdicts
     used_at = models.DateTimeField(null=True)
 
@@ -134,7 +135,7 @@ class Achievement(models.Model):
     slug = models.CharField(max_length=40)
     kind = models.CharField(max_length=6, choices=Kind.choices)
     tier = models.CharField(max_length=60, blank=True)
-    reached_at = models.DateTimeField(auto_now_add=True)
+    reached_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ()

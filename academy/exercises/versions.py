@@ -25,6 +25,8 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import AttemptItem
 from academy.quizzes.pages import presentation
 from academy.site.refusals import Refused
+from academy.web.save_order import OVERTAKEN, UNORDERED, SaveOrder
+from labs import clock
 
 VERSIONS_MAX = 100  # in one workspace
 RECENT = 20  # versions that stay, whatever their kind
@@ -39,17 +41,26 @@ def digest(source: str) -> str:
     return blake2b(source.encode(), digest_size=12).hexdigest()
 
 
-def save(workspace: Workspace, source: str, kind: str, base: str = "") -> Version:
-    """Make `source` the code of the workspace. Raises Over where its attempt has ended."""
+def save(
+    workspace: Workspace, source: str, kind: str, base: str = "", order: SaveOrder = UNORDERED
+) -> Version:
+    """Make `source` the code of the workspace. Raises Over where its attempt has ended, and Refused
+    where its page has saved again since.
+    """
+
+    def read(held: AttemptItem) -> lifecycle.Sent:
+        # A save that is too late must not displace an earlier one that counts.
+        if order.is_overtaken(will_store=held.attempt.surely_runs_at(clock.now())):
+            raise Refused(OVERTAKEN)
+        return as_answer(held, source)
+
     if item := workspace.item:
         before = workspace.source
-        saved = lifecycle.save_read(
-            item.attempt_id, workspace.user, item.slot, lambda held: as_answer(held, source)
-        )
+        saved = lifecycle.save_read(item.attempt_id, workspace.user, item.slot, read)
         item.draft = saved.draft
         if before != workspace.exercise.starter.text:  # perhaps typed on the page of the attempt
             keep(workspace, before, Kind.AUTOMATIC)
-    return keep(workspace, source, kind, base)
+    return keep(workspace, source, kind, base, order)
 
 
 def restore(workspace: Workspace, id: str) -> Version:
@@ -69,8 +80,12 @@ def as_answer(item: AttemptItem, source: str) -> lifecycle.Sent:
 
 
 @transaction.atomic
-def keep(workspace: Workspace, source: str, kind: str, base: str = "") -> Version:
+def keep(
+    workspace: Workspace, source: str, kind: str, base: str = "", order: SaveOrder = UNORDERED
+) -> Version:
     lock_user(workspace.user.pk)
+    if order.is_overtaken():
+        raise Refused(OVERTAKEN)
     newest = workspace.versions.first()
     if newest and (newest.source == source or is_typing(newest, source, base)):
         if newest.kind == Kind.AUTOMATIC or kind == Kind.SAVED:

@@ -15,6 +15,7 @@ from django.db import models
 from django.db.models import Q
 
 from academy.quizzes.models import Log
+from labs import clock
 
 COLUMNS_MAX = 100  # of a class
 WEIGHT_MAX = Decimal(1000)
@@ -131,7 +132,7 @@ class Column(models.Model):
     # Names the column in an LMS. A copy of the class keeps it, as a copy of the LMS course does.
     lms_key = models.CharField(max_length=20, default=generate_column_key, editable=False)
     is_final = models.BooleanField(default=False, db_default=False, editable=False)
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     objects = WorkColumns()
     with_final = models.Manager["Column"]()
@@ -182,7 +183,7 @@ class GradebookEvent(Log):
     actor = models.ForeignKey(
         settings.AUTH_USER_MODEL, null=True, blank=True, on_delete=models.SET_NULL, related_name="+"
     )
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = ["pk"]

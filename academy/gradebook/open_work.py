@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from django.urls import reverse
-from django.utils import timezone
 
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
@@ -22,6 +21,7 @@ from academy.quizzes.regrades import requests as regrade_requests
 from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.curves import read_curve
 from academy.tables.notes import listed
+from labs import clock
 
 UNDECIDED = (RegradeRun.State.DRAFT, RegradeRun.State.PREVIEWED, RegradeRun.State.APPLYING)
 ByColumn = dict[Column, list[Standing]]
@@ -278,7 +278,7 @@ def is_hidden(column: Column) -> bool:
     if column.hidden_from_students or column.schedule is None or column.schedule.withholds_marks:
         return column.hidden_from_students
     rules = policy.of_schedule(column.schedule, None)
-    return not visibility.disclose(rules, timezone.now())["total"]
+    return not visibility.disclose(rules, clock.now())["total"]
 
 
 def list_names(rows: Sequence[Row]) -> str:

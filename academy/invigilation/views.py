@@ -16,7 +16,6 @@ from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
 from django.urls import reverse
-from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_http_methods, require_safe
@@ -157,7 +156,7 @@ def add_time_for_all(request: HttpRequest, pk: int, schedule: int) -> HttpRespon
 
     writing = late_answers.select_attempts(held).filter(state=State.IN_PROGRESS).values("user")
     decisions = standings.load_decisions(column__schedule=held, user__in=writing)
-    page = {"form": form, "seen_at": timezone.now(), "decisions": decisions}
+    page = {"form": form, "seen_at": policy.now(), "decisions": decisions}
     done = carry_out(request, held, form, give)
     return done or show_panel(request, held, "time_for_all", "Add time for all", page)
 

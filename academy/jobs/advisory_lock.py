@@ -12,6 +12,8 @@ from contextlib import closing, contextmanager, suppress
 
 from django.db import DEFAULT_DB_ALIAS, Error, connection, connections
 
+from academy.web import lock_waits
+
 POLL_S = 0.2
 TRY_LOCK = """
     SELECT pg_try_advisory_xact_lock(hashtextextended(%s, 0)),
@@ -21,7 +23,7 @@ TRY_LOCK = """
 @contextmanager
 def try_advisory_lock(name: str) -> Iterator[bool]:
     """Whether the block has the lock, without waiting for it. A transaction on a second connection
-    holds it, so the block can commit as it goes. The lock is released if the process dies.
+    holds it, so the block can commit as it goes. It is released if the process or host dies.
     """
     with closing(connections.create_connection(DEFAULT_DB_ALIAS)) as holder:
         holder.set_autocommit(False)
@@ -38,13 +40,14 @@ def try_advisory_lock(name: str) -> Iterator[bool]:
 @contextmanager
 def advisory_lock(name: str) -> Iterator[None]:
     """Waits for the lock. It polls, because queries that wait could take all of a pooler's
-    connections from the process that they wait for.
+    connections from the process that they wait for. A request goes back into its queue instead.
     """
     while True:
         with try_advisory_lock(name) as locked:
             if locked:
                 yield
                 return
+        lock_waits.end_request()
         time.sleep(POLL_S)
 
 

@@ -23,10 +23,10 @@ from typing import Any
 from django.db import transaction
 from django.db.models import QuerySet
 from django.db.models.functions import Now
-from django.utils import timezone
 
 from academy.jobs import broker
 from academy.jobs.models import Job
+from labs import clock
 
 TURN = timedelta(seconds=60)
 
@@ -74,7 +74,7 @@ class JobKind:
         for job in jobs:
             job.kind, job.sender = self.name, job.sender or f"user:{job.user_id}"
         of_senders = self.jobs.filter(sender__in={job.sender for job in jobs})
-        ahead, now = Counter(of_senders.values_list("sender", flat=True)), timezone.now()
+        ahead, now = Counter(of_senders.values_list("sender", flat=True)), clock.now()
         for job in jobs:
             job.turn_at = now + (ahead[job.sender] + turns_back) * TURN
             job.due_at = Now() + timedelta(seconds=after_s)

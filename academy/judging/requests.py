@@ -8,7 +8,6 @@ from typing import Any
 from django.contrib.auth import get_user_model
 from django.db import transaction
 from django.db.models import QuerySet
-from django.utils import timezone
 
 from academy.jobs.queue import KINDS
 from academy.judging.models import OPEN, State
@@ -16,6 +15,7 @@ from academy.quizzes.attempts import locks
 from academy.quizzes.marking.jobs import sender_of
 from academy.quizzes.models import AttemptItem
 from academy.site.refusals import Refused
+from labs import clock
 
 OPEN_PER_USER_MAX = 2
 OPEN_OF_GUESTS_MAX = 30  # together, since one person can be many guests
@@ -31,6 +31,7 @@ def ask(request: Any) -> None:
 
 
 def enqueue(request: Any, **order: Any) -> None:
+    request.created_at = clock.now()
     request.save()
     KINDS[request.job_kind].enqueue(request.pk, user=request.user_id, **order)
 
@@ -43,7 +44,7 @@ def check_limits(model: Any, user: Any) -> None:
             f"You have {OPEN_PER_USER_MAX} submissions in the queue, which is the limit. "
             "Wait for one of them, or cancel it."
         )
-    hour_ago = timezone.now() - timedelta(hours=1)
+    hour_ago = clock.now() - timedelta(hours=1)
     if asked.filter(user=user, created_at__gt=hour_ago).count() >= PER_HOUR_MAX:
         raise Refused(
             f"You asked the judge {PER_HOUR_MAX} times in the last hour, which is the limit. "

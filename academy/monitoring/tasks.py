@@ -9,7 +9,7 @@ from django.db.models import Count
 from academy.exercises.models import Submission
 from academy.jobs import worker
 from academy.jobs.queue import KINDS
-from academy.monitoring import history, otlp, snapshots, workers
+from academy.monitoring import history, otlp, snapshots, stalls, workers
 from labs.live import stream
 
 
@@ -21,6 +21,7 @@ def sample() -> None:
     for kind in KINDS.values():
         lengths[kind.queue] += due.get(kind.name, 0)
     stream.connection().set(snapshots.JOBS, msgspec.json.encode(lengths), ex=60)
+    stalls.record_heads()
 
 
 @shared_task

@@ -12,7 +12,6 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from django.db import transaction
-from django.utils import timezone
 
 from academy.oncall import forms
 from academy.oncall.jobs import judge_shift, play_turn
@@ -21,6 +20,7 @@ from academy.quizzes.attempts import lifecycle, locks
 from academy.quizzes.attempts.refusals import AttemptOver
 from academy.quizzes.models import Attempt, AttemptItem, State
 from academy.site.refusals import Refused
+from labs import clock
 from labs.catalog.studio.design import plain
 from labs.studio.incidents import files
 from labs.studio.incidents.actions import Action, write_script
@@ -43,7 +43,7 @@ def start(user: Any, slug: str, attempt: Attempt | None = None) -> Shift:
         if found := Shift.objects.filter(attempt=attempt, slug=slug).first():
             return found
     else:
-        recent = Shift.objects.filter(user=user, created_at__gt=timezone.now() - timedelta(days=1))
+        recent = Shift.objects.filter(user=user, created_at__gt=clock.now() - timedelta(days=1))
         if recent.count() >= PRACTICE_PER_DAY:
             raise Refused(f"You can start {PRACTICE_PER_DAY} incidents a day.")
     if slug not in files.load_library():
@@ -113,7 +113,7 @@ def save(shift: Shift, field: str, value: Any) -> bool:
 
 
 def ask_judge(shift: Shift) -> None:
-    Shift.objects.filter(pk=shift.pk).update(**UNJUDGED | {"asked_at": timezone.now()})
+    Shift.objects.filter(pk=shift.pk).update(**UNJUDGED | {"asked_at": clock.now()})
     judge_shift.enqueue(shift.pk, user=shift.user_id)
 
 

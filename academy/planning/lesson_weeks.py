@@ -20,6 +20,7 @@ from academy.planning.openings import select_items
 from academy.planning.plan_forms import suggest_start
 from academy.planning.terms import TermWeek, date_weeks, load_term
 from academy.site.refusals import Refused
+from labs import clock
 from lessons.content import course_files
 from lessons.models import Audience, Lesson
 
@@ -47,7 +48,7 @@ def build_offer(user: Any, lesson: Lesson) -> dict[str, Any]:
         if found := [week for week in weeks if week.pk in week_ids]:
             planned.append((school_class, found[0]))
         elif not holds.select_withheld(school_class).filter(pk=lesson.pk).exists():
-            ahead = [week for week in weeks if week.due_at > timezone.now() and not week.is_holiday]
+            ahead = [week for week in weeks if week.due_at > clock.now() and not week.is_holiday]
             choices.append((school_class, ahead or weeks[-1:]))
     return {
         "lesson": lesson,
@@ -83,7 +84,7 @@ def add_lesson(request: HttpRequest) -> HttpResponse:
 @transaction.atomic
 def place_lesson(school_class: SchoolClass, lesson: Lesson, week_pk: int, at_once: bool) -> str:
     """Returns what happened, in words. A class without a plan gets an empty one."""
-    now, key = timezone.now(), f"lesson:{lesson.number}"
+    now, key = clock.now(), f"lesson:{lesson.number}"
     term = load_term(members.lock_open(school_class.pk))
     if term is None:
         today = timezone.localdate(now, school_class.zone)

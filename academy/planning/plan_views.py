@@ -37,6 +37,7 @@ from academy.quiz_management.closed_practice import describe_closed_practice
 from academy.site.refusals import Refused
 from academy.web.local_addresses import keep_local
 from academy.web.parameters import to_non_negative_int
+from labs import clock
 from lessons.access import rights
 from lessons.content.course_files import is_built_in
 from lessons.models import Lesson, Quiz
@@ -82,7 +83,7 @@ def describe_plan(school_class: SchoolClass, *, may_edit: bool) -> dict[str, Any
         for key in (one.entry.key, *one.others):
             needs.setdefault(key, []).append(one.title)
     return page | {
-        "now": term.find_week(timezone.now()),
+        "now": term.find_week(clock.now()),
         "route": list_routes().get(term.plan.route),
         "minutes_max": max(1, *(week.minutes for week in term.weeks)),
         "lessons": {lesson.number: lesson for lesson in lessons},

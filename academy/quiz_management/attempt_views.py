@@ -85,7 +85,8 @@ def attempts(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         "who": who,
         "page": page,
         "lines": overview.lines(held, page),
-        "was_down": bool(slow_periods.find_outages(held)),
+        "was_down": bool(outages := slow_periods.find_outages(held)),
+        "was_partial": all(outage.is_partial for outage in outages),
         "was_slow": bool(slow_periods.find_waits(held)),
         "late": late_answers.select_events(held).values("item__attempt").distinct().count(),
     }

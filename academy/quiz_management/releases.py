@@ -10,7 +10,6 @@ from dataclasses import dataclass, field
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.utils import timezone
 
 from academy.gradebook import standings
 from academy.gradebook.standings import Stage
@@ -18,6 +17,7 @@ from academy.quiz_management import scheduling
 from academy.quizzes.models import Attempt, Mode, QuizSchedule
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
+from labs import clock
 
 
 @transaction.atomic
@@ -124,7 +124,7 @@ def select_unreminded() -> QuerySet[QuizSchedule]:
 
 def list_ready(schedules: QuerySet[QuizSchedule]) -> list[Turnout]:
     """Those whose last sitting has ended."""
-    opened = schedules.exclude(opens_at__gt=timezone.now())
+    opened = schedules.exclude(opens_at__gt=clock.now())
     return [turnout for turnout in map(count_turnout, opened) if turnout.is_over]
 
 

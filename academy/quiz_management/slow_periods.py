@@ -19,6 +19,7 @@ class SlowPeriod:
     start: datetime
     end: datetime
     is_outage: bool = False
+    is_partial: bool = False
     longest_s: int = 0
     attempts: set[uuid.UUID] = field(default_factory=set)
 
@@ -34,7 +35,9 @@ def find(schedule: QuizSchedule) -> list[SlowPeriod]:
 def find_outages(schedule: QuizSchedule) -> list[SlowPeriod]:
     periods: dict[int, SlowPeriod] = {}
     for outage, attempt, _ in lost_time.measure_overlaps(late_answers.select_attempts(schedule)):
-        period = SlowPeriod(start=outage.start, end=outage.end, is_outage=True)
+        period = SlowPeriod(
+            start=outage.start, end=outage.end, is_outage=True, is_partial=outage.is_partial
+        )
         periods.setdefault(outage.pk, period).attempts.add(attempt.pk)
     return list(periods.values())
 

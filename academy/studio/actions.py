@@ -21,6 +21,7 @@ from academy.site.refusals import Refused
 from academy.studio import briefs, drafts, estimates, files, gallery_entries, judgements, views
 from academy.studio.models import NAME_MAX, Design, Judgement
 from academy.studio.workspaces import View, Workspace, in_workspace
+from academy.web.save_order import OVERTAKEN, read_order
 from labs.catalog.studio.design import plain
 from labs.catalog.studio.free_play import FREE_PLAY
 from labs.pages.json_api import body_of, json_view
@@ -166,6 +167,8 @@ def estimate(request: HttpRequest, workspace: Workspace) -> JsonResponse:
     held = get_object_or_404(Design.objects.select_for_update(no_key=True), pk=workspace.design.pk)
     try:
         workspace.check_changeable()
+        if read_order(request).is_overtaken():
+            raise Refused(OVERTAKEN)
         sheet = held.estimate | estimates.kept(fields)
     except Refused as refused:
         return JsonResponse({"text": str(refused)}, status=400)

@@ -11,12 +11,12 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.db.models import QuerySet
-from django.utils import timezone
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import AttemptItem, State
 from academy.quizzes.schedules import closing, visibility
 from academy.quizzes.schedules.visibility import Use, Viewer
+from labs import clock
 from labs.catalog.studio import LAB
 from labs.catalog.studio.brief import Brief
 from labs.models import Run
@@ -95,13 +95,13 @@ def why_embargoed(user: Any, slug: str) -> str:
         return IN_ATTEMPT
     asking = Question.objects.filter(versions__spec__studio_brief=slug)
     uids = set(asking.values_list("uid", flat=True))
-    return FOR_MARKS if Viewer(user, timezone.now()).find_hidden(Use.PRACTICE, uids) else ""
+    return FOR_MARKS if Viewer(user, clock.now()).find_hidden(Use.PRACTICE, uids) else ""
 
 
 def why_gallery_is_closed(user: Any, school_class: SchoolClass, slug: str) -> str:
     """A brief that the plan grades stays public, but the class does not show its own solutions."""
     graded = school_class.quiz_schedules.filter(quiz__task=f"brief {slug}", ungraded_at=None)
-    if not school_class.archived and closing.select_open(graded, timezone.now()).exists():
+    if not school_class.archived and closing.select_open(graded, clock.now()).exists():
         return IN_THIS_CLASS
     return why_embargoed(user, slug)
 

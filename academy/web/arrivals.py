@@ -21,6 +21,7 @@ from datetime import timedelta
 from redis.exceptions import RedisError
 
 from academy.web.priorities import ANSWER
+from labs import clock
 from labs.live import redis_client
 from labs.live.hub import hub
 
@@ -36,7 +37,7 @@ Line = uuid.UUID | str  # see `priorities.find_line`
 @dataclass(frozen=True, slots=True)
 class Arrival:
     monotonic_s: float = field(default_factory=time.monotonic)
-    unix_s: float = field(default_factory=time.time)  # orders the arrivals of different processes
+    unix_s: float = field(default_factory=clock.read_unix_s)  # orders the arrivals of all hosts
 
 
 _current: ContextVar[Arrival | None] = ContextVar("arrival", default=None)
@@ -103,4 +104,5 @@ def _key(line: Line) -> str:
 
 def _earlier_scores() -> tuple[float, str]:
     own = _current.get()
-    return time.time() - WAIT_MAX.total_seconds(), f"({own.unix_s!r}" if own else "+inf"
+    oldest_s = clock.read_unix_s() - WAIT_MAX.total_seconds()
+    return oldest_s, f"({own.unix_s!r}" if own else "+inf"

@@ -7,7 +7,6 @@ since when it has waited, and any web process queues it accordingly.
 
 import json
 import random
-import time
 from functools import cache
 from typing import Any
 from urllib.parse import quote
@@ -17,6 +16,7 @@ from django.http import parse_cookie
 from django.template.loader import render_to_string
 
 from academy.brand.memory import brand_memory
+from labs import clock
 
 RETRY_S = (4, 10)  # a range, so that those who were refused together do not come back together
 RETRIES = "The site is busy, and it saves quiz answers first. This page tries again by itself."
@@ -37,7 +37,7 @@ def find_place(scope: Any) -> float:
         signed = parse_cookie(cookies)[PLACE_COOKIE]
         return float(make_signer(scope).unsign(signed, max_age=PLACE_LASTS_S))
     except (KeyError, signing.BadSignature):
-        return time.time()
+        return clock.read_unix_s()
 
 
 def make_signer(scope: Any) -> signing.TimestampSigner:
@@ -45,7 +45,7 @@ def make_signer(scope: Any) -> signing.TimestampSigner:
 
 
 async def keep_in_line(scope: Any, send: Any, since_s: float) -> None:
-    if time.time() - since_s > IN_LINE_S_MAX:
+    if clock.read_unix_s() - since_s > IN_LINE_S_MAX:
         await refuse(scope, send)
         return
     path, query = quote(scope["path"]), scope["query_string"]

@@ -53,6 +53,7 @@ class Lifespan:
         await send({"type": "lifespan.startup.complete"})
         await receive()
         serving.cancel()
+        await asyncio.wait({serving})  # it may have something to finish too
         while _unfinished:
             await asyncio.wait(set(_unfinished))
         await send({"type": "lifespan.shutdown.complete"})

@@ -9,6 +9,9 @@ import uuid
 from dataclasses import dataclass
 from typing import Any
 
+from django.conf import settings
+from django.http import parse_cookie
+
 
 @dataclass(frozen=True, slots=True)
 class Priority:
@@ -56,6 +59,20 @@ def classify(scope: Any) -> Priority:
     if scope["method"] == "POST" and BEGINNINGS.fullmatch(scope["path"]):
         return BEGIN
     return ENTRY if ENTRIES.match(scope["path"]) else ORDINARY
+
+
+def identify_visitor(scope: Any) -> int:
+    """A hash of the sender's session, token or else CSRF cookie. It is never the address, which a
+    whole class may share. All requests without any of these count as one visitor.
+    """
+    headers = dict(scope["headers"])
+    cookies = parse_cookie(headers.get(b"cookie", b"").decode("latin-1"))
+    scheme, _, token = headers.get(b"authorization", b"").partition(b" ")
+    return hash(
+        cookies.get(settings.SESSION_COOKIE_NAME)
+        or (scheme.lower() == b"bearer" and token.strip())
+        or cookies.get(settings.CSRF_COOKIE_NAME, "")
+    )
 
 
 def find_line(scope: Any) -> uuid.UUID | str | None:

@@ -17,8 +17,8 @@ from django.contrib.auth import get_user_model
 from django.core.cache import cache
 from django.db.models import F, Max, QuerySet
 from django.db.models.functions import Greatest, Now
-from django.utils import timezone
 
+from labs import clock
 from labs.models import Recording, Run
 from labs.real import limits
 from labs.runs import recordings
@@ -101,8 +101,8 @@ def estimate_rest_s(age_s: float, silence_s: float) -> float:
 
 def keep_place(run_id: uuid.UUID) -> int | None:
     """The run's position, counted from 1. None if it no longer waits."""
-    until = timezone.now() + timedelta(seconds=PLACE_KEPT_S)
-    Recording.objects.filter(pk=run_id, ending="", begun=False, deadline__gt=timezone.now()).update(
+    until = clock.now() + timedelta(seconds=PLACE_KEPT_S)
+    Recording.objects.filter(pk=run_id, ending="", begun=False, deadline__gt=clock.now()).update(
         deadline=until
     )
     ids = list(waiting().values_list("pk", flat=True))

@@ -20,8 +20,8 @@ from typing import Any
 import msgspec
 from django.db import transaction
 from django.db.models import Q, QuerySet
-from django.utils import timezone
 
+from labs import clock
 from labs.engine.chunks import Chunk
 from labs.engine.definition import ENGINE_VERSION, Lab
 from labs.engine.events import AnyEvent, GoalEvent
@@ -114,7 +114,7 @@ class Recorder:
     def __enter__(self) -> Recorder:
         free = unfinished().filter(pk=self.run_id, begun=False)
         self.is_writing = bool(
-            free.update(begun=True, begun_at=timezone.now(), deadline=_after(SILENT_S_MAX))
+            free.update(begun=True, begun_at=clock.now(), deadline=_after(SILENT_S_MAX))
         )
         return self
 
@@ -156,14 +156,14 @@ def end(run_id: uuid.UUID, words: str) -> None:
 
 def unfinished() -> QuerySet[Recording]:
     """The recordings that wait for a worker or are being written."""
-    return Recording.objects.filter(ending="", deadline__gt=timezone.now())
+    return Recording.objects.filter(ending="", deadline__gt=clock.now())
 
 
 def current(run_id: uuid.UUID) -> Recording | None:
     """The recording as it is now, ended if its deadline has passed; None for a deleted one."""
     row = Recording.objects.filter(pk=run_id)
     found = row.first()
-    if found is None or found.ending or found.deadline > timezone.now():
+    if found is None or found.ending or found.deadline > clock.now():
         return found
     overdue = row.filter(ending="", deadline=found.deadline)
     overdue.update(ending=INTERRUPTED if found.begun else NEVER_BEGUN)
@@ -191,4 +191,4 @@ def goals(run_id: uuid.UUID, until: datetime | None = None) -> list[GoalEvent]:
 
 
 def _after(seconds: int) -> datetime:
-    return timezone.now() + timedelta(seconds=seconds)
+    return clock.now() + timedelta(seconds=seconds)

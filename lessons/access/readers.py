@@ -21,9 +21,9 @@ from typing import Any
 from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
 from django.db.models import QuerySet
-from django.utils import timezone
 from django.utils.module_loading import import_string
 
+from labs import clock
 from labs.queries import compile_once
 from lessons.access import shared_rows
 from lessons.access.rights import may_write
@@ -50,7 +50,7 @@ class Opening:
 
     @property
     def has_come(self) -> bool:
-        return self.at is None or self.at <= timezone.now()
+        return self.at is None or self.at <= clock.now()
 
 
 def find_earliest(openings: Iterable[Opening]) -> Opening:

@@ -14,6 +14,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils.text import Truncator
 
+from labs import clock
 from lessons.content.quiz_display import Display, is_listed, make_title
 from lessons.content.route_lines import Line
 
@@ -81,7 +82,7 @@ class QuestionVersion(models.Model):
     has_fixed_key = models.BooleanField(default=True, db_default=True)
     # Set if this is one class's correction of that version's key, which is never asked or listed.
     corrects = models.ForeignKey("self", null=True, on_delete=models.CASCADE, related_name="+")
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = ["question", "n"]

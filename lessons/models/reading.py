@@ -9,6 +9,8 @@ union (`academy/accounts/guests.py`).
 from django.conf import settings
 from django.db import models
 
+from labs import clock
+
 
 class SectionRead(models.Model):
     user = models.ForeignKey(
@@ -16,7 +18,7 @@ class SectionRead(models.Model):
     )
     lesson = models.ForeignKey("lessons.Lesson", on_delete=models.CASCADE, related_name="+")
     section = models.CharField(max_length=80)  # id of a heading of the second level
-    read_at = models.DateTimeField(auto_now_add=True)
+    read_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ()
@@ -34,7 +36,7 @@ class GuideDone(models.Model):
     )
     lesson = models.ForeignKey("lessons.Lesson", on_delete=models.CASCADE, related_name="+")
     guide = models.CharField(max_length=80)  # its key in the lesson
-    done_at = models.DateTimeField(auto_now_add=True)
+    done_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ()
@@ -55,7 +57,7 @@ class Prediction(models.Model):
     # as the reader saw them, because the lesson may change
     question = models.TextField()
     choice = models.TextField()
-    made_at = models.DateTimeField(auto_now_add=True)
+    made_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ()

@@ -13,8 +13,8 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Count, Exists, OuterRef, QuerySet, Value
 from django.db.models.functions import Concat
-from django.utils import timezone
 
+from labs import clock
 from labs.models import LabTried
 from labs.queries import compile_once, take_first
 from labs.runs import progress as lab_progress
@@ -138,7 +138,7 @@ def keep_finished(
     rows = [
         SectionRead(user_id=pk, lesson=target, section=id) for pk in finished for id in promoted
     ]
-    since = timezone.now()
+    since = clock.now()
     SectionRead.objects.bulk_create(rows, ignore_conflicts=True, batch_size=2000)
     first = read.filter(section=required[0], user=OuterRef("user")).values("read_at")
     added = SectionRead.objects.filter(
@@ -162,7 +162,7 @@ def apply_splits(lesson: Lesson, sections: Collection[str], applied: int) -> set
 def record_visit(user: Any, lesson: Lesson, **changes: Any) -> None:
     """Records that the reader is in this lesson now, and in which `section` if that is known."""
     LessonPlace.objects.bulk_create(
-        [LessonPlace(user=user, lesson=lesson, seen_at=timezone.now(), **changes)],
+        [LessonPlace(user=user, lesson=lesson, seen_at=clock.now(), **changes)],
         update_conflicts=True,
         unique_fields=["user", "lesson"],
         update_fields=["seen_at", *changes],

@@ -2,8 +2,9 @@
 //
 // A change is sent after a short delay. Only one request runs at a time, and whatever changes
 // meanwhile goes with the next one, unless a deadline is near or the page is hidden. A request that
-// gets no answer is retried later, or as soon as the browser is online again. The retries have
-// jitter, so that a whole class does not come back at the same moment.
+// fails is retried later, or as soon as the browser is online again. The retries have
+// jitter, so that a whole class does not come back at the same moment. A request that hangs is the
+// business of `resend.js`.
 //
 // A subclass knows its data and its protocol. It provides:
 //
@@ -11,6 +12,7 @@
 //   atRisk   whether leaving the page now needs a warning
 //   send()   makes one request, and resolves to whether another may follow at once
 
+import { uuid } from "../player/page/api.js";
 import { recordSaveStatus } from "./outage.js";
 
 const UNCONFIRMED_MAX = 50;
@@ -93,6 +95,17 @@ export class Unconfirmed {
   }
 }
 
+/** Numbers a page's saves, for data without revisions (`academy/web/save_order.py`). */
+export class SaveOrder {
+  page = uuid();
+  count = 0;
+
+  /** The headers of the next save. */
+  next() {
+    return { "X-Save": `${this.page} ${++this.count}` };
+  }
+}
+
 /** Posts form fields. Resolves to the reply, or to null if the request is worth a retry. */
 export async function post(url, body, { headers, ...options }) {
   try {
@@ -102,9 +115,16 @@ export async function post(url, body, { headers, ...options }) {
     if (isSessionLost(reply)) dispatchEvent(new Event("session-lost")); // for an attempt's clock
     return reply.status >= 500 || reply.status === 429 ? null : reply;
   } catch {
-    recordSaveStatus(0);
+    if (!options.signal?.aborted) recordSaveStatus(0);
     return null;
   }
+}
+
+/** Like `post`, and reads the whole reply. Its `json` is null if it has none. */
+export async function postForJson(url, body, options) {
+  const reply = await post(url, body, options);
+  if (!reply) return null;
+  return { ok: reply.ok, status: reply.status, json: await reply.json().catch(() => null) };
 }
 
 /** Whether the reply means that the session has ended, or that the form's token is outdated. */

@@ -4,6 +4,7 @@
 //
 // Events: "status", "saved", and "replaced" when the design came from elsewhere.
 import { Autosave, Unconfirmed } from "../js/autosave.js";
+import { resendUntilReply } from "../js/resend.js";
 import { uuid } from "../player/page/api.js";
 import { difference, merged } from "./edits.js";
 import { store, stored } from "./storage.js";
@@ -13,7 +14,7 @@ const RETRY_MS = 5000;
 const CONFLICTS_MAX = 5;
 
 export class Draft extends Autosave {
-  /** `request({design, revision, event, follows})` asks the server to save. */
+  /** `request({design, revision, event, follows}, signal)` asks the server to save. */
   constructor({ id, design, revision, problems, prices }, request, signal) {
     super({ delay_ms: DELAY_MS, retry_ms: [RETRY_MS], signal });
     Object.assign(this, { base: design, revision, problems, prices, request, error: null });
@@ -106,7 +107,8 @@ export class Draft extends Autosave {
   async saveOnce() {
     const { design } = this;
     const ids = this.unconfirmed.add(uuid());
-    const saved = await this.request({ design, revision: this.revision, ...ids });
+    const body = { design, revision: this.revision, ...ids };
+    const saved = await resendUntilReply((signal) => this.request(body, signal));
     const { revision, problems, prices } = saved;
     this.unconfirmed.confirm(ids.event);
     Object.assign(this, { base: design, revision, problems, prices });

@@ -18,8 +18,8 @@ export class StudioBoard extends HTMLElement {
     this.closing = new AbortController();
     this.send = sender(this.dataset.csrf);
     this.memory = new TabStorage(`studio board ${id}`);
-    if (!read_only)
-      this.draft = new Draft(this.data, (body) => this.send(urls.save, body), this.closing.signal);
+    const save = (body, signal) => this.send(urls.save, body, { signal });
+    if (!read_only) this.draft = new Draft(this.data, save, this.closing.signal);
     this.editor = new Editor(palette, this.draft?.design ?? design, read_only);
     this.board = new Board(this.editor, {
       name,

@@ -28,17 +28,23 @@ def refuse_once(monkeypatch):
     """The next request to a path finds no free slot."""
     paths, serve = set(), page_queue.PageQueue.serve
 
-    async def serve_or_refuse(self, scope, body, gone, send):
+    async def serve_or_refuse(self, turn, wait_s_max, scope, body, gone, send):
         if scope["path"] not in paths:
-            await serve(self, scope, body, gone, send)
+            await serve(self, turn, wait_s_max, scope, body, gone, send)
             return
         paths.remove(scope["path"])
+        turn.end()
         gone.cancel()
         await busy.refuse(scope, send)
 
     monkeypatch.setattr(page_queue.PageQueue, "serve", serve_or_refuse)
     monkeypatch.setattr(busy, "RETRY_S", (1, 1))
     return paths
+
+
+def is_later(route, held):
+    """Whether this is neither the first save nor a copy of it."""
+    return bool(held) and route.request.post_data != held[0].request.post_data
 
 
 def draft():
@@ -61,7 +67,7 @@ def test_a_lesson_and_a_new_lab_come_by_themselves(alice, live_site, refuse_once
 
 
 def test_a_student_who_is_kept_in_line_never_presses_begin_again(alice, live_site, monkeypatch):
-    serve, places = page_queue.PageQueue.serve, []
+    serve, places = page_queue.PageQueue.serve_page, []
 
     async def serve_the_third(self, scope, body, gone, send):
         if scope["path"].endswith("/begin/"):
@@ -71,7 +77,7 @@ def test_a_student_who_is_kept_in_line_never_presses_begin_again(alice, live_sit
                 return await busy.keep_in_line(scope, send, places[-1])
         return await serve(self, scope, body, gone, send)
 
-    monkeypatch.setattr(page_queue.PageQueue, "serve", serve_the_third)
+    monkeypatch.setattr(page_queue.PageQueue, "serve_page", serve_the_third)
     begin(alice, live_site)
     assert places == [places[0]] * 3 and Attempt.objects.get().school_class
 
@@ -80,7 +86,7 @@ def test_the_last_change_does_not_wait_behind_an_unanswered_save(alice, live_sit
     unanswered = []
 
     def swallow_first_reply(route):
-        if unanswered:
+        if is_later(route, unanswered):
             route.continue_()
         else:
             unanswered.append(route)
@@ -100,7 +106,23 @@ def test_the_last_change_does_not_wait_behind_an_unanswered_save(alice, live_sit
         alice.clock.fast_forward("01:00:00")
     assert parse_qs(last.value.request.post_data)["follows"]
     assert (last.value.status, draft()) == (200, "b")
-    unanswered[0].abort()
+    alice.unroute_all(behavior="ignoreErrors")
+
+
+def test_a_save_that_hangs_is_sent_again_and_never_overtakes_the_next(alice, live_site):
+    held = []
+    begin(alice, live_site)
+    alice.route("**/drafts/", lambda route: route.continue_() if held else held.append(route))
+    with alice.expect_response("**/drafts/") as copy:
+        alice.get_by_label("Two", exact=True).check()
+    assert copy.value.request.post_data == held[0].request.post_data
+    alice.get_by_label("Three", exact=True).check()
+    saved(alice)
+    with alice.expect_response("**/drafts/") as first:
+        held[0].continue_()
+    assert (first.value.request, first.value.status, draft()) == (held[0].request, 200, "b")
+    assert [one.answer for one in AttemptItem.objects.get(slot=1).responses.all()] == ["a", "b"]
+    saved(alice)
 
 
 HIDE = """() => {
@@ -113,7 +135,10 @@ def test_a_hidden_page_sends_all_pending_answers_at_once_in_one_request(alice, l
     held = []
     alice.clock.install()
     begin(alice, live_site)
-    alice.route("**/drafts/", lambda route: route.continue_() if held else held.append(route))
+    alice.route(
+        "**/drafts/",
+        lambda route: route.continue_() if is_later(route, held) else held.append(route),
+    )
     with alice.expect_request("**/drafts/"):
         alice.get_by_label("Three", exact=True).check()
     alice.clock.pause_at(alice.evaluate("Date.now()") / 1000 + 60)  # no timer runs from here on

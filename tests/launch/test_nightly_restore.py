@@ -64,7 +64,7 @@ def test_a_site_is_restored_whole_from_a_backup_that_it_made_by_itself(data, eve
     inspected = manage(other, "shell", "-v0", "-c", INSPECT)
     assert inspected.returncode == 0, inspected.stderr
     after = json.loads(inspected.stdout)
-    del before["quizzes_heartbeat"]  # the running site rewrites it every few seconds
+    del before["quizzes_heartbeat"], before["quizzes_webhost"]  # rewritten every few seconds
     assert [table for table in before if after[table] != before[table]] == []
 
 

@@ -13,12 +13,13 @@ from django.core.management import CommandError, call_command
 from django.db import connection
 
 from academy.accounts.models import User
-from academy.jobs.advisory_lock import try_advisory_lock
+from academy.jobs.advisory_lock import lock_until_commit, try_advisory_lock
 from academy.management.commands import prepare
 from academy.operations.launch.ports import free_port
 from academy.operations.launch.processes import Program
 from academy.operations.launch.processes.account import server_account
 from academy.operations.testing.debian_packages import find_pgbouncer
+from academy.web import lock_waits
 from labs.queries import fetch_rows
 
 pytestmark = [
@@ -154,6 +155,22 @@ def test_without_a_pooler_statements_are_still_prepared():
     with connection.cursor() as cursor:
         cursor.execute("SELECT statement FROM pg_prepared_statements")
         assert ("SELECT 'direct'",) in cursor.fetchall()
+
+
+def test_a_poolers_sessions_keep_their_own_keepalives(pooler):
+    assert fetch_rows("SELECT source FROM pg_settings WHERE name = 'tcp_user_timeout'") == [
+        ("default",)
+    ]
+
+
+def test_a_request_behind_a_pooler_stops_waiting_for_a_lock(pooler, monkeypatch):
+    def wait_for_lock():
+        lock_waits.on_wait.set(lambda: monkeypatch.setattr(lock_waits, "WAIT_S_MAX", 0))
+        lock_until_commit("marking 1")
+
+    with ThreadPoolExecutor() as threads, try_advisory_lock("marking 1"):
+        waiter = threads.submit(in_own_connection, wait_for_lock)
+        assert isinstance(waiter.exception(60), lock_waits.StillLocked)
 
 
 def test_statement_mode_is_refused_at_the_start(start_pooler):

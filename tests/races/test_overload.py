@@ -1,7 +1,7 @@
 """A class saves and hands in just before a deadline, on a served site that cannot keep up.
 
-The overload is made with a lock: a few saves wait for a row that the test holds, so they occupy
-every slot, and everybody else's answers wait in the queue while the quiz closes.
+The overload is made with a lock: a few saves wait for a row that the test holds, and are kept from
+giving up their slots, so everybody else's answers wait in the queue while the quiz closes.
 """
 
 import http.client
@@ -14,13 +14,12 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
-from urllib.parse import urlencode, urlsplit
+from urllib.parse import urlsplit
 
 import pytest
 from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.db import connection, transaction
-from django.test import Client
+from django.db import connection
 from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 
 from academy.exercises import tokens
@@ -28,20 +27,28 @@ from academy.operations.bench.answers import audit
 from academy.operations.launch import site_programs
 from academy.quiz_management import graded_items, slow_periods
 from academy.quizzes.attempts import deadlines, endings, heartbeat, lifecycle
-from academy.quizzes.models import Attempt, Heartbeat, Outage, QuizSchedule, ResponseEvent, State
+from academy.quizzes.models import (
+    Attempt,
+    Heartbeat,
+    Outage,
+    QuizSchedule,
+    ResponseEvent,
+    State,
+    WebHost,
+)
 from academy.quizzes.schedules import policy
 from academy.runtime.paths import ROOT
-from academy.web import arrivals, page_queue, priorities
+from academy.web import arrivals, lock_waits, page_queue, priorities
 from labs.exercises import site_client
 from labs.live import redis_client
 from lessons.content.route_lines import Line
 from tests.exercise_cases import RIGHT
 from tests.races.rounds import STUCK_S
+from tests.races.served_site import Student, count_waiting, holding, status
 
 pytestmark = pytest.mark.django_db(transaction=True)
 STUDENTS = 24
 SLOTS = page_queue.PAGES_MAX + page_queue.SPARE_FOR_ANSWERS
-TOKEN = "t" * 32
 
 
 @pytest.fixture(autouse=True)
@@ -49,54 +56,14 @@ def refuse_pages_after_three_seconds(monkeypatch):
     monkeypatch.setattr(priorities, "ORDINARY", replace(priorities.ORDINARY, wait_s_max=3))
 
 
-class Student:
-    def __init__(self, address, attempt):
-        client = Client()
-        client.force_login(attempt.user)
-        self.cookie = f"sessionid={client.cookies['sessionid'].value}; csrftoken={TOKEN}"
-        self.host, self.attempt, self.event = urlsplit(address).netloc, attempt, str(uuid.uuid4())
-
-    def send(self, method, path, fields=None):
-        """Returns the connection without waiting for the reply."""
-        line = http.client.HTTPConnection(self.host, timeout=STUCK_S)
-        headers = {"Cookie": self.cookie, "X-CSRFToken": TOKEN}
-        headers["Content-Type"] = "application/x-www-form-urlencoded"
-        line.request(method, path, urlencode(fields or {}), headers)
-        return line
-
-    def save(self, choice="b", rev=0, event=None):
-        fields = {"q1-choice": choice, "q1-rev": rev, "event": event or self.event}
-        return self.send("POST", f"/attempts/{self.attempt.pk}/1/draft/", fields)
-
-    def hand_in(self):
-        fields = {"q1-choice": "b", "q1-rev": 0, "q2-rev": 0, "do": "submit", "sure": 1}
-        fields["submit_key"] = self.attempt.submit_key
-        return self.send("POST", f"/attempts/{self.attempt.pk}/submit/", fields)
+@pytest.fixture(autouse=True)
+def keep_slots_while_locked(monkeypatch):
+    monkeypatch.setattr(lock_waits.Connection, "is_blocked", lambda connection: False)
 
 
-def status(line):
-    try:
-        return line.getresponse().status
-    finally:
-        line.close()
-
-
-@contextmanager
-def holding(attempt):
-    """Holds the attempt's row on another connection."""
-    other = transaction.get_connection().copy()
-    other.set_autocommit(False)
-    with other.cursor() as cursor:
-        cursor.execute("SELECT 1 FROM quizzes_attempt WHERE id = %s FOR UPDATE", [attempt.pk])
-    try:
-        yield
-    finally:
-        other.rollback()
-        other.close()
-
-
-def count_waiting(attempts):
-    return sum(redis_client.connection().zcard(f"waiting-answers:{one.pk}") for one in attempts)
+def occupy_slots(address, blocker):
+    """Sends the blocker's save from as many sessions as there are slots."""
+    return [Student(address, blocker.attempt).save(event=blocker.event) for _ in range(SLOTS)]
 
 
 def test_answers_that_wait_beyond_the_deadline_count(served, course, asked, eventually):
@@ -106,7 +73,7 @@ def test_answers_that_wait_beyond_the_deadline_count(served, course, asked, even
     savers, finishers = others[::2], others[1::2]
 
     with holding(blocker.attempt):
-        saves = [blocker.save() for _ in range(SLOTS)]
+        saves = occupy_slots(served, blocker)
         eventually("the first saves", lambda: count_waiting(attempts) == SLOTS)
         # Connections are not served in the order of sending, and a save after its hand-in is late.
         saves += [one.save() for one in finishers]
@@ -181,7 +148,7 @@ def test_code_that_waits_beyond_the_closing_counts_unless_its_end_came_later(
     slow.request("POST", "/exercises/echo/hand-in/upload/", body[:-1], headers)
 
     with ThreadPoolExecutor() as commands, holding(blocker.attempt):
-        saves = [blocker.save() for _ in range(SLOTS)]
+        saves = occupy_slots(served, blocker)
         eventually("the saves", lambda: count_all_waiting() == SLOTS)
         receipts = [commands.submit(submit, connect(user)) for user in (begun, new)]
         eventually("the submissions", lambda: count_all_waiting() == SLOTS + 2)
@@ -224,17 +191,14 @@ def run_web_process(log):
 
 @pytest.mark.slow
 def test_a_process_that_is_stopped_stores_its_waiting_answers_first(course, eventually, tmp_path):
-    made, log = course(SLOTS + 2), tmp_path / "web.log"
+    made, log = course(lock_waits.WAITERS_MAX + 2), tmp_path / "web.log"
     attempts = made.begun(made.users)
     down_since = Heartbeat.objects.create(pk=1, at=policy.now() - timedelta(minutes=1)).at
     with run_web_process(log) as (process, address):
         eventually("the first heartbeat", Outage.objects.filter(start=down_since).exists, STUCK_S)
-        blocker, *others = (Student(address, one) for one in attempts)
-        with holding(blocker.attempt):
-            saves = [blocker.save() for _ in range(SLOTS)]
-            eventually("the first saves", lambda: count_waiting(attempts) == SLOTS)
-            saves += [one.save() for one in others]
-            eventually("the other saves", lambda: count_waiting(attempts) == len(saves))
+        with holding(*attempts):
+            saves = [Student(address, one).save() for one in attempts]
+            eventually("the saves", lambda: count_waiting(attempts) == len(saves))
             process.terminate()
             eventually("the signal", lambda: "Shutting down" in log.read_text())
             stopped_at = policy.now()
@@ -244,3 +208,4 @@ def test_a_process_that_is_stopped_stores_its_waiting_answers_first(course, even
     assert ResponseEvent.objects.filter(answer="b").count() == len(attempts)
     # While it took no new request, the site was down.
     assert Heartbeat.objects.get().at < stopped_at + timedelta(seconds=1)
+    assert not WebHost.objects.exists()  # so the other hosts do not report it

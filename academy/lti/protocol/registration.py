@@ -10,13 +10,13 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from django.db.models import QuerySet
-from django.utils import timezone
 
 from academy.brand.memory import get_site_name
 from academy.classes import codes
 from academy.lti.models import Platform, RegistrationLink, origin_of
 from academy.lti.protocol import claims, remote, services
 from academy.site.refusals import Refused
+from labs import clock
 
 LINK_LIFETIME = timedelta(days=3)
 TOOL = "https://purl.imsglobal.org/spec/lti-tool-configuration"
@@ -40,14 +40,14 @@ def new_link() -> str:
     """The token. Only its hash is stored."""
     token = codes.new_token()
     RegistrationLink.objects.create(
-        token_hash=codes.token_hash(token), expires_at=timezone.now() + LINK_LIFETIME
+        token_hash=codes.token_hash(token), expires_at=clock.now() + LINK_LIFETIME
     )
     return token
 
 
 def open_link(token: str) -> QuerySet[RegistrationLink]:
     return RegistrationLink.objects.filter(
-        token_hash=codes.token_hash(token), expires_at__gt=timezone.now()
+        token_hash=codes.token_hash(token), expires_at__gt=clock.now()
     )
 
 

@@ -3,9 +3,9 @@
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
-from django.utils import timezone
 
 from academy.backups.exams import describe_exams
+from labs import clock
 
 
 class Command(BaseCommand):
@@ -16,7 +16,7 @@ class Command(BaseCommand):
         parser.add_argument("--check", action="store_true", help="exit with 1 if there are any")
 
     def handle(self, *args: Any, check: bool, **options: Any) -> None:
-        exams = describe_exams(timezone.now())
+        exams = describe_exams(clock.now())
         for exam in exams:
             self.stdout.write(exam)
         if exams and check:

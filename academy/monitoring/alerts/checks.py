@@ -14,7 +14,7 @@ from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
 
 from academy.backups.status import read_status
-from academy.monitoring import snapshots, workers
+from academy.monitoring import snapshots, stalls, workers
 from academy.monitoring.alerts.state import Alert
 from academy.runtime.disk_space import measure_disks
 from academy.site import health
@@ -95,6 +95,22 @@ def check_workers(alert: Alert | None) -> str | None:
     return "Periodic tasks, such as ending attempts on time, are not running. Restart the site."
 
 
+def check_slots(alert: Alert | None) -> str:
+    return " ".join(
+        f"The web process {process} serves no pages, because its requests are stuck. Restart it."
+        for process in stalls.list_stuck_processes()
+    )
+
+
+def check_queues(alert: Alert | None) -> str:
+    if queues := stalls.list_stalled_queues():
+        stalled = " ".join(f"The queue “{queue}” has stopped moving." for queue in queues)
+        return (
+            f"{stalled} Look for a worker that hangs, or for a lock that a lost host still holds."
+        )
+    return ""
+
+
 def check_postgresql(alert: Alert | None) -> str:
     is_up = health.verdict("postgresql", health.database) == "ok"
     return "" if is_up else "PostgreSQL is not responding, so nobody can use the site."
@@ -114,6 +130,8 @@ CHECKS = {
         "Backups are not running", check_backup_scheduler, begin_after_s=3600
     ),
     "workers": Check("A worker is failing", check_workers, begin_after_s=120, end_after_s=300),
+    "slots": Check("A web process is stuck", check_slots, end_after_s=60),
+    "queues": Check("A queue does not move", check_queues, end_after_s=60),
     "postgresql": Check("PostgreSQL is down", check_postgresql, begin_after_s=60, end_after_s=60),
     "redis": Check("Redis is down", check_redis, begin_after_s=60, end_after_s=60),
 }

@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+from collections.abc import Callable
 from contextlib import suppress
 from datetime import datetime, timedelta
 
@@ -9,6 +10,7 @@ from django.db import close_old_connections
 from django.utils import timezone
 from redis.exceptions import RedisError
 
+from academy.monitoring import stalls
 from academy.monitoring.alerts import mail
 from academy.monitoring.alerts.checks import CHECKS
 from academy.monitoring.alerts.state import Alert, State, load_state, save_state, try_to_lock
@@ -19,15 +21,18 @@ STALE_AFTER = timedelta(minutes=3)
 ENDED_MAX = 10  # that wait for a mail server
 
 
-async def keep_watching() -> None:
+async def keep_watching(is_stuck: Callable[[], bool]) -> None:
+    """`is_stuck` asks the slots of this process."""
     while True:
-        await asyncio.to_thread(try_to_check)
+        await asyncio.to_thread(try_to_check, is_stuck())
         await asyncio.sleep(INTERVAL_S)
 
 
-def try_to_check() -> None:
+def try_to_check(is_stuck: bool = False) -> None:
     """The web processes take turns, so one skips its round if another has just checked."""
     try:
+        with suppress(RedisError):
+            stalls.record_slots(is_stuck)
         checked_at = load_state().checked_at
         if not checked_at or not 0 <= (timezone.now() - checked_at).total_seconds() < INTERVAL_S:
             check_site()

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django import template
-from django.utils import timezone
 
 from academy.classes.access import Access
 from academy.classes.models import SchoolClass
@@ -13,6 +12,7 @@ from academy.planning.catalogue import TASKS
 from academy.planning.catching_up import list_late_joiners
 from academy.planning.models import Plan
 from academy.planning.terms import Entry, Term, TermWeek, date_weeks, load_term
+from labs import clock
 from lessons.models import Audience, Lesson
 
 register = template.Library()
@@ -75,7 +75,7 @@ def describe_audience(entry: Entry, lessons: Mapping[str, Lesson]) -> str:
 @register.simple_tag
 def week_of(school_class: SchoolClass) -> str:
     """Such as "week 3 of 12". Empty outside the term."""
-    plan, now = Plan.objects.filter(school_class=school_class).first(), timezone.now()
+    plan, now = Plan.objects.filter(school_class=school_class).first(), clock.now()
     weeks = date_weeks(plan.weeks.all(), plan.first_day, school_class.zone) if plan else []
     for week in weeks:
         if week.starts_at <= now < week.ends_at:
@@ -95,7 +95,7 @@ def show_late_joiners(term: Term) -> dict[str, Any]:
 @register.inclusion_tag("planning/parts/nearby_weeks.html")
 def nearby_weeks(school_class: SchoolClass, may: Access, term: Term | None) -> dict[str, Any]:
     """For the staff: this week between its neighbours, or the nearest weeks outside the term."""
-    now = timezone.now()
+    now = clock.now()
     page = {
         "class": school_class,
         "lessons": {},

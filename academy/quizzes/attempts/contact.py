@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 import uuid
 from collections import defaultdict
 from collections.abc import Iterable
@@ -14,6 +13,7 @@ from redis.exceptions import RedisError
 
 from academy.quizzes.attempts.changes import name_sitting
 from academy.quizzes.models import Attempt, QuizSchedule
+from labs import clock
 from labs.live import redis_client
 
 KEEP_S = 24 * 3600
@@ -23,7 +23,7 @@ def note_contacts(attempts: Iterable[Attempt]) -> None:
     """In one round trip, however many there are."""
     hashes: dict[str, dict[Any, int]] = defaultdict(dict)
     for attempt in attempts:
-        hashes[name_key(attempt)][str(attempt.pk)] = int(time.time())
+        hashes[name_key(attempt)][str(attempt.pk)] = int(clock.read_unix_s())
     with suppress(RedisError), redis_client.connection().pipeline(transaction=False) as pipeline:
         for key, times in hashes.items():
             pipeline.hset(key, mapping=times)

@@ -510,9 +510,12 @@ def _log_late(item: AttemptItem, sent: Sent, at: datetime) -> None:
 
 
 def select_late() -> QuerySet[ResponseEvent]:
-    """Late answers that are newer than the one that counts."""
+    """Late answers that are newer than the one that counts, and differ from it. The copy of a save
+    can be logged as late while the save itself still waits in another process.
+    """
     is_newer = Q(item__drafted_at=None) | Q(received_at__gt=F("item__drafted_at"))
-    return ResponseEvent.objects.filter(is_newer, kind=Kind.LATE)
+    is_other = Q(answer__isnull=True) | Q(item__draft__isnull=True) | ~Q(answer=F("item__draft"))
+    return ResponseEvent.objects.filter(is_newer, is_other, kind=Kind.LATE)
 
 
 @transaction.atomic

@@ -13,7 +13,6 @@ from typing import Any
 
 from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
-from django.utils import timezone
 
 from academy.audit.models import Entry, record
 from academy.quizzes import signals
@@ -21,6 +20,7 @@ from academy.quizzes.attempts import continuations, endings, locks
 from academy.quizzes.marking import judges, marks, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 from academy.site.refusals import Refused
+from labs import clock
 from lessons.item_bank import question_store
 from lessons.questions.model import Mark
 
@@ -153,7 +153,7 @@ def mark_again(pk: uuid.UUID, *, actor: Any) -> None:
         attempt.state = State.SUBMITTED
         attempt.save(update_fields=["state"])
         tell(attempt, AGAIN, attempt.grading_error or "It waited for a worker.")
-        judges.run_again(judges.handed_in(item__attempt=pk, grades=None), timezone.now())
+        judges.run_again(judges.handed_in(item__attempt=pk, grades=None), clock.now())
         endings.ask_for_marks([pk])
 
 

@@ -17,7 +17,7 @@ from academy.quizzes.models.attempts import (
 )
 from academy.quizzes.models.disclosures import Disclosure
 from academy.quizzes.models.notices import Notice
-from academy.quizzes.models.outages import Heartbeat, Outage
+from academy.quizzes.models.outages import Heartbeat, Outage, WebHost
 from academy.quizzes.models.papers import PreparedItem, PreparedPaper
 from academy.quizzes.models.regrades import RegradeDelta, RegradeRun
 from academy.quizzes.models.rooms import RoomEvent
@@ -51,4 +51,5 @@ __all__ = [
     "RoomEvent",
     "SectionDates",
     "State",
+    "WebHost",
 ]

@@ -16,6 +16,7 @@ from django.db import models
 from django.db.models import Q
 
 from academy.quizzes.models.regrades import RegradeRun
+from labs import clock
 from lessons.questions.model import VARIANT
 
 # The two ways in which `Attempt.grading_error` can begin; see `marking.lab_faults`.
@@ -385,7 +386,7 @@ class GradeEvent(Log):
     regrade = models.ForeignKey(
         RegradeRun, null=True, blank=True, on_delete=models.PROTECT, related_name="grades"
     )
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = ["item", "pk"]
@@ -438,7 +439,7 @@ class AttemptRun(models.Model):
 
     item = models.ForeignKey(AttemptItem, on_delete=models.CASCADE, related_name="runs")
     run = models.OneToOneField("labs.Run", on_delete=models.CASCADE, related_name="for_attempt")
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = ["pk"]
@@ -468,7 +469,7 @@ class ChallengeAttempt(Log):
     evidence = models.JSONField(default=list)  # seqs of events
     t_us = models.BigIntegerField(null=True)  # the moment it was met
     digest = models.CharField(max_length=64, blank=True)  # of the run up to there
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = ["-pk"]

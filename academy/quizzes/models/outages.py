@@ -1,4 +1,4 @@
-"""When no web process could store an answer. `attempts.heartbeat` writes both tables."""
+"""When the site, or one of its hosts, could store no answer. `attempts.heartbeat` writes it all."""
 
 from __future__ import annotations
 
@@ -17,11 +17,25 @@ class Heartbeat(models.Model):
         return f"heartbeat at {self.at}"
 
 
+class WebHost(models.Model):
+    """The same for one host, as long as it is expected to serve."""
+
+    name = models.TextField(primary_key=True)
+    at = models.DateTimeField()
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return self.name
+
+
 class Outage(models.Model):
     """A gap between two heartbeats. Outages never overlap."""
 
     start = models.DateTimeField()
     end = models.DateTimeField(db_index=True)
+    is_partial = models.BooleanField(default=False, db_default=False)  # other hosts were serving
 
     class Meta:
         ordering = ["start"]

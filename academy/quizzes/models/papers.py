@@ -11,6 +11,7 @@ import uuid
 from django.db import models
 
 from academy.quizzes.models.schedules import QuizSchedule
+from labs import clock
 
 
 class PreparedPaper(models.Model):
@@ -24,7 +25,7 @@ class PreparedPaper(models.Model):
     seed = models.CharField(max_length=32)
     variants = models.JSONField(default=dict)  # their ids, by the id of the question
     is_claimed = models.BooleanField(default=False)
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         default_permissions = ()

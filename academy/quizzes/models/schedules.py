@@ -11,6 +11,8 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
 
+from labs import clock
+
 GRACE_S = 15
 TIME_LIMIT_S_MAX = 24 * 3600
 ATTEMPTS_MAX = 20
@@ -139,7 +141,7 @@ class QuizSchedule(models.Model):
         db_default=Decimal(100),
         editable=False,
     )
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = [F("due_at").asc(nulls_last=True), "pk"]
@@ -217,7 +219,7 @@ class PolicyOverride(models.Model):
     actor = models.ForeignKey(
         settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+"
     )
-    created_at = models.DateTimeField(auto_now_add=True)
+    created_at = clock.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = ["-pk"]

@@ -10,12 +10,12 @@ from importlib import import_module
 from typing import Any
 
 from celery import shared_task
-from django.utils import timezone
 
 from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.preparation import paper_stock
+from labs import clock
 from labs.engine.errors import LabError
 from labs.live import crashes
 from labs.runs import workers
@@ -90,7 +90,7 @@ def make_ready(version_id: int, purpose: str) -> None:
 @shared_task
 def stock_questions(version_ids: list[int], runs: int) -> None:
     versions = QuestionVersion.objects.filter(pk__in=version_ids).select_related("question")
-    variant_stock.order_runs(versions, runs, timezone.now())
+    variant_stock.order_runs(versions, runs, clock.now())
     start_filling()
 
 

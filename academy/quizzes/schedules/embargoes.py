@@ -21,7 +21,6 @@ from zoneinfo import ZoneInfo
 
 from django.contrib.auth.models import AnonymousUser
 from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.utils import timezone
 
 from academy.classes.access import STAFF
 from academy.classes.models import Membership, Role, SchoolClass
@@ -32,6 +31,7 @@ from academy.quizzes.models import (
     QuizSchedule,
 )
 from academy.quizzes.schedules import closing
+from labs import clock
 from labs.models import Run
 from labs.queries import compile_once, fetch_rows
 from lessons.access.rights import may_write
@@ -214,7 +214,7 @@ def of_run(run: Run) -> str:
         return ""
     items = AttemptItem.objects.filter(attempt__pk=place.attempt, slot=place.slot)
     uid = items.values_list("question_version__question__uid", flat=True).first()
-    return ANSWERS if uid in embargoed(timezone.now()) else ""
+    return ANSWERS if uid in embargoed(clock.now()) else ""
 
 
 def elsewhere(schedule: QuizSchedule, at: datetime) -> Embargo | None:

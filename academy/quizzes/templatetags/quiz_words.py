@@ -5,12 +5,12 @@ from decimal import ROUND_HALF_UP, Decimal
 from typing import Any
 
 from django import template
-from django.utils import timezone
 from django.utils.html import format_html_join
 
 from academy.quizzes.models.schedules import Aggregate, When
 from academy.quizzes.pages.presentation import SHOWN
 from academy.quizzes.schedules.policy import Policy
+from labs import clock
 from lessons.concepts import own_concepts
 from lessons.content import concepts
 
@@ -32,7 +32,7 @@ def duration(seconds: int) -> str:
 @register.filter
 def poll_delay(waiting_since: datetime) -> str:
     """A third of the wait so far. A class that polls quickly would take the markers' time."""
-    waited_s = (timezone.now() - waiting_since).total_seconds()
+    waited_s = (clock.now() - waiting_since).total_seconds()
     return f"{round(1000 * min(max(waited_s / 3, 0.7), 5))}ms"
 
 

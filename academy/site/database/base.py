@@ -6,16 +6,28 @@ each, so a request times out if five are dead. One dead connection usually means
 It also works behind a pooler such as PgBouncer, which may run each transaction in another session
 of the server. There it uses nothing that a session would have to remember, which means no prepared
 statements and no cursors that outlive their transaction.
+
+A host that vanishes closes no connection, and by default its locks would last for two hours. So
+each session asks the server to send keepalives. A pooler has to send its own.
 """
 
+import logging
 from typing import Any
-from weakref import WeakSet
 
 from django.db.backends.postgresql import base, operations
 from psycopg import Error
 from psycopg_pool import ConnectionPool
 
-behind_pooler: WeakSet[Any] = WeakSet()  # of psycopg's connections
+from academy.web import lock_waits
+from labs import clock
+
+logger = logging.getLogger(__name__)
+# The server ends a session after 25 s of silence. Any role may set these.
+KEEPALIVES = (
+    "SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 3",
+    "SET tcp_user_timeout = 25000",  # no keepalive is sent while a reply is unacknowledged
+    "SET client_connection_check_interval = 5000",  # also in the middle of a statement
+)
 
 
 class DatabaseOperations(operations.DatabaseOperations):
@@ -28,12 +40,18 @@ class DatabaseWrapper(base.DatabaseWrapper):
     ops_class = DatabaseOperations
     pool: ConnectionPool[Any] | None
 
+    def __init__(self, settings_dict: dict[str, Any], *args: Any, **kwargs: Any) -> None:
+        super().__init__(settings_dict, *args, **kwargs)
+        if pool_options := settings_dict["OPTIONS"].get("pool"):
+            pool_options["connection_class"] = lock_waits.Connection
+
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
         connection = super().get_new_connection(conn_params)
         if self.pool is None:
             return connection
         try:
-            self.pool.check_connection(connection)
+            connection.autocommit, connection.pool = True, self.pool
+            clock.synchronize(connection)  # which is the health check too
         except Error:
             self.pool.drain()
             self.pool.putconn(connection)
@@ -46,11 +64,21 @@ class DatabaseWrapper(base.DatabaseWrapper):
     def _configure_connection(self, connection: Any) -> Any:
         # A pooler greets its client with a process id of its own invention.
         (server_pid,) = connection.execute("SELECT pg_backend_pid()", prepare=False).fetchone()
-        if server_pid != connection.info.backend_pid:
-            behind_pooler.add(connection)
+        connection.is_behind_pooler = server_pid != connection.info.backend_pid
+        if connection.is_behind_pooler:
             connection.prepare_threshold = None
+        elif connection.autocommit:
+            ask_for_keepalives(connection)
         return super()._configure_connection(connection)  # type: ignore[misc]
 
     def create_cursor(self, name: str | None = None) -> Any:
-        is_unsafe = self.connection in behind_pooler and self.connection.autocommit
+        is_unsafe = name and self.connection.is_behind_pooler and self.connection.autocommit
         return super().create_cursor(None if is_unsafe else name)
+
+
+def ask_for_keepalives(connection: Any) -> None:
+    for statement in KEEPALIVES:
+        try:
+            connection.execute(statement, prepare=False)
+        except Error as error:  # its operating system may lack one
+            logger.warning("PostgreSQL refused “%s”: %s", statement, error)

@@ -2,7 +2,8 @@
 
 import { setText } from "../../player/dom.js";
 import { sender } from "../../player/page/api.js";
-import { Autosave } from "../autosave.js";
+import { Autosave, SaveOrder } from "../autosave.js";
+import { resendUntilReply } from "../resend.js";
 
 const PAUSE_MS = 500;
 const RETRY_MS = 5000;
@@ -21,6 +22,7 @@ const factorBetween = (a, b) => (a === b ? 1 : Math.max(a / b, b / a));
 export class Estimate extends Autosave {
   unsaved = new Set();
   error = null;
+  order = new SaveOrder();
 
   /** `report(error)` follows every request, with null if it was saved. */
   constructor(form, report) {
@@ -52,8 +54,10 @@ export class Estimate extends Autosave {
 
   async send() {
     const sent = Object.fromEntries(Array.from(this.unsaved, ({ name, value }) => [name, value]));
+    const headers = this.order.next();
+    const send = (signal) => this.request(this.form.action, sent, { headers, signal });
     try {
-      this.values = await this.request(this.form.action, sent);
+      this.values = await resendUntilReply(send);
       this.error = null;
       for (const field of this.unsaved)
         if (field.value === sent[field.name]) this.unsaved.delete(field);

@@ -2,10 +2,11 @@
 // very text. A copy from an earlier visit is only offered, unless that visit ended at the login.
 
 import { el, setText } from "../../player/dom.js";
-import { Autosave, post } from "../autosave.js";
+import { Autosave, postForJson, SaveOrder } from "../autosave.js";
 import { LocalCopy } from "../local_copy.js";
 import { isBackFromLogin, needsLogin } from "../login.js";
 import { describeOutage } from "../outage.js";
+import { resendUntilReply } from "../resend.js";
 
 const TIMING = { delay_ms: 1000, retry_ms: [4000] };
 const ANSWER_MS = 20000;
@@ -15,7 +16,7 @@ const REFUSED = "The site refused to save. This browser keeps your code. Reload 
 export class CodeDraft extends Autosave {
   constructor(form, source) {
     super(TIMING);
-    Object.assign(this, { form, source, presses: [] });
+    Object.assign(this, { form, source, presses: [], order: new SaveOrder() });
     this.status = form.querySelector("[data-saved]");
     this.notice = form.querySelector("[data-notice]");
     this.saved = form.elements.source.defaultValue;
@@ -66,9 +67,11 @@ export class CodeDraft extends Autosave {
     const { elements } = this.form;
     const source = this.source.value;
     const fields = { ...Object.fromEntries(new FormData(this.form)), source, ...more };
-    const signal = AbortSignal.timeout(ANSWER_MS);
-    const reply = await post(this.form.action, new URLSearchParams(fields), { signal });
-    const answer = await reply?.json().catch(() => ({}));
+    const [body, headers] = [new URLSearchParams(fields), this.order.next()];
+    const send = (signal) => postForJson(this.form.action, body, { headers, signal });
+    // A copy of a button's request would run the code twice.
+    const reply = await (more ? send(AbortSignal.timeout(ANSWER_MS)) : resendUntilReply(send));
+    const answer = reply && (reply.json ?? {});
     if (!answer) this.retryLater();
     if (!answer?.base) {
       setText(this.status, "Not saved");

@@ -6,9 +6,10 @@
 
 import { setText } from "../../player/dom.js";
 import { uuid } from "../../player/page/api.js";
-import { Autosave, isSessionLost, post, Unconfirmed } from "../autosave.js";
+import { Autosave, isSessionLost, post, postForJson, Unconfirmed } from "../autosave.js";
 import { needsLogin } from "../login.js";
 import { describeOutage } from "../outage.js";
+import { resendUntilReply } from "../resend.js";
 import { Question } from "./question.js";
 
 const TIMING = { delay_ms: 700, retry_ms: [1000, 2000, 4000, 5000] };
@@ -67,13 +68,28 @@ export class Answers extends Autosave {
     this.tell();
   }
 
-  post(url, body, options = {}) {
+  post(url, body) {
+    return post(url, body, this.makeOptions(body));
+  }
+
+  makeOptions(body) {
     const token = this.form.elements.csrfmiddlewaretoken.value;
-    return post(url, body, {
-      ...options,
+    return {
       headers: { "X-CSRFToken": token, Accept: "application/json" },
       keepalive: body.toString().length <= KEEPALIVE_BYTES_MAX,
-    });
+    };
+  }
+
+  /** Sends what `prepare` has made. Resolves to the first reply, or to null for a failure. */
+  deliver(url, { event, body }) {
+    const first = new AbortController();
+    if (this.requests.push(first) > REQUESTS_MAX) this.requests.shift().abort();
+    const send = (signal) =>
+      postForJson(url, body, {
+        ...this.makeOptions(body),
+        ...(signal ? { signal, keepalive: false } : { signal: first.signal }),
+      });
+    return resendUntilReply(send, () => this.unconfirmed.ids.at(-1) === event);
   }
 
   /** A request for these questions as they are now. */
@@ -88,11 +104,8 @@ export class Answers extends Autosave {
   async send() {
     this.event ??= uuid();
     const request = this.prepare(this.pending, this.event);
-    const controller = new AbortController();
-    if (this.requests.push(controller) > REQUESTS_MAX) this.requests.shift().abort();
-    const { signal } = controller;
-    const reply = await this.post(this.form.dataset.drafts, request.body, { signal });
-    const found = reply?.ok ? await reply.json().catch(() => null) : null;
+    const reply = await this.deliver(this.form.dataset.drafts, request);
+    const found = reply?.ok ? reply.json : null;
     if (this.unconfirmed.ids.at(-1) !== request.event) return false; // a later one has overtaken it
     if (found) return this.receive(request, found.answers);
     if (isSessionLost(reply)) await this.checkSession();

@@ -3,6 +3,7 @@
 
 import { post } from "../autosave.js";
 import { LocalCopy } from "../local_copy.js";
+import { resendUntilReply } from "../resend.js";
 
 const { user, attempt, url, csrf } = document.querySelector("[data-send-late]").dataset;
 
@@ -12,7 +13,8 @@ const fields = copies.map((copy) => {
   return `${held.fields}&q${copy.key.split(":").at(-1)}-rev=${encodeURIComponent(held.rev)}`;
 });
 const body = new URLSearchParams(fields.join("&"));
-const reply = copies.length ? await post(url, body, { headers: { "X-CSRFToken": csrf } }) : null;
+const send = (signal) => post(url, body, { headers: { "X-CSRFToken": csrf }, signal });
+const reply = copies.length ? await resendUntilReply(send) : null;
 if (reply?.ok) {
   for (const copy of copies) copy.forget();
   location.reload();

@@ -8,7 +8,6 @@ import { needsLogin } from "../login.js";
 import { describeOutage } from "../outage.js";
 
 const RETRY_MS = 3000;
-const REPLY_MS = 60_000; // the site still counts a request that the browser has given up on
 const SLOW_MS = 1500;
 const BUSY = {
   title: "Sending your answers",
@@ -82,10 +81,8 @@ export class Submission {
   /** Resolves to the site's JSON, or to null if it refused or the student went back. */
   async deliver(request) {
     while (this.current === request) {
-      const signal = AbortSignal.timeout(REPLY_MS);
-      const reply = await this.answers.post(this.answers.form.action, request.body, { signal });
-      const found = reply?.ok ? await reply.json().catch(() => null) : null;
-      if (found) return found;
+      const reply = await this.answers.deliver(this.answers.form.action, request);
+      if (reply?.ok && reply.json) return reply.json;
       if (isSessionLost(reply)) await this.answers.checkSession();
       else if (reply && !reply.ok) return null;
       if (needsLogin()) return null;

@@ -3,12 +3,13 @@
 const BUSY_TRIES_MAX = 10;
 
 /**
- * Returns `send(url, body) -> answer`, a POST of JSON; rejects with words a student can use. If the
- * site was too busy to begin the request, it is sent again.
+ * Returns `send(url, body, {headers, signal}) -> answer`, a POST of JSON; rejects with words a
+ * student can use. If the site was too busy to begin the request, it is sent again.
  */
 export function sender(token) {
-  return async function send(url, body = {}, tries = 1) {
+  return async function send(url, body = {}, options = {}, tries = 1) {
     const headers = {
+      ...options.headers,
       "Content-Type": "application/json",
       "X-CSRFToken": cookie("csrftoken") ?? token,
       Accept: "application/json",
@@ -17,6 +18,7 @@ export function sender(token) {
       method: "POST",
       headers,
       body: JSON.stringify(body),
+      signal: options.signal,
       credentials: "same-origin",
     }).catch(() => null);
     if (!response)
@@ -27,7 +29,7 @@ export function sender(token) {
     if (answer.code === "busy" && response.status === 503 && tries < BUSY_TRIES_MAX) {
       const pause_ms = 1000 * Number(response.headers.get("Retry-After"));
       await new Promise((resolve) => setTimeout(resolve, pause_ms));
-      return send(url, body, tries + 1);
+      return send(url, body, options, tries + 1);
     }
     if (answer.code === "login" && answer.url)
       document.dispatchEvent(new CustomEvent("login-needed", { detail: answer }));

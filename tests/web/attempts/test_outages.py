@@ -13,7 +13,7 @@ from academy.quiz_management import late_views, lost_time, scheduling, slow_peri
 from academy.quizzes.attempts import endings, heartbeat, lifecycle
 from academy.quizzes.attempts.refusals import AttemptOver
 from academy.quizzes.marking import interventions, late_answers, marks, reopening
-from academy.quizzes.models import Attempt, Heartbeat, Outage, QuizSchedule, State
+from academy.quizzes.models import Attempt, Heartbeat, Outage, QuizSchedule, State, WebHost
 from academy.quizzes.schedules import policy
 from academy.web import arrivals
 from lessons.models import Quiz
@@ -84,15 +84,87 @@ def save_late(attempt, answer):
 
 
 def test_a_gap_between_heartbeats_is_recorded_once(db):
-    heartbeat.beat()
-    heartbeat.beat()
+    heartbeat.beat("a")
+    heartbeat.beat("a")
     assert not Outage.objects.exists()
     last = ago(90)
     Heartbeat.objects.update(at=last)
-    heartbeat.beat()
-    heartbeat.beat()
+    heartbeat.beat("a")
+    heartbeat.beat("a")
     outage = Outage.objects.get()
     assert outage.start == last and ago(60) < outage.end <= Heartbeat.objects.get().at
+    assert not outage.is_partial
+
+
+def silence(host, seconds):
+    at = ago(seconds)
+    WebHost.objects.update_or_create(name=host, defaults={"at": at})
+    return at
+
+
+def test_a_host_that_vanishes_while_another_lives_has_one_outage(db):
+    heartbeat.beat("a")
+    silence("b", 15)
+    heartbeat.beat("a")
+    assert not Outage.objects.exists()
+    last = silence("b", heartbeat.VANISHED_S)
+    heartbeat.beat("a")
+    heartbeat.beat("a")
+    assert [(one.start, one.is_partial) for one in Outage.objects.all()] == [(last, True)]
+    assert WebHost.objects.get().name == "a"
+
+
+def test_a_host_that_returns_records_what_the_others_have_not(db):
+    heartbeat.beat("a")
+    last = ago(100)
+    known = Outage.objects.create(start=last, end=ago(70), is_partial=True)
+    heartbeat.beat("b", remembered=last)
+    heartbeat.beat("c", remembered=last)
+    assert [one.start for one in Outage.objects.filter(is_partial=True)] == [last, known.end]
+
+
+def test_a_short_outage_of_one_host_includes_that_of_another(db):
+    heartbeat.beat("a")
+    first, _ = silence("b", 15), silence("c", 8)
+    heartbeat.beat("c")
+    assert Outage.objects.get().start == first
+
+
+def test_hosts_that_were_down_with_the_site_or_were_stopped_add_no_outage(transactional_db):
+    Heartbeat.objects.create(pk=1, at=silence("b", 15))
+    stopped = heartbeat.Heart("c")
+    stopped.try_to_beat()
+    heartbeat.beat("a")
+    stopped.stop()
+    assert not Outage.objects.get().is_partial and WebHost.objects.get().name == "a"
+
+
+def test_the_time_of_one_hosts_outage_is_given_back(
+    held, begin, alice, instructor, as_user, address, give_back
+):
+    attempt = begin(alice, 10)
+    Outage.objects.all().delete()
+    heartbeat.beat("a")
+    silence("b", 40)
+    heartbeat.beat("a")
+    staff = as_user(instructor)
+    assert "1 attempt lost time to an outage" in staff.get(f"/classes/{held.school_class_id}/").text
+    assert "was partly down" in staff.get(address.replace("late/", "attempts/")).text
+    assert "partly down for" in staff.get(address).text
+    give_back()
+    assert 40 <= measure_gain(attempt) < 100 and not list_owed(held)
+
+
+def test_the_late_copy_of_a_save_that_still_waits_is_no_late_answer(
+    held, begin, alice, monkeypatch
+):
+    attempt = begin(alice, LIMIT_S - 290)
+    monkeypatch.setattr(arrivals, "find_waiting", set)
+    save_late(attempt, "b")
+    assert lifecycle.select_late().exists()
+    monkeypatch.setattr(arrivals, "measure_wait", lambda: timedelta(seconds=100))
+    lifecycle.save(attempt.pk, alice, 1, lifecycle.Sent(answer="b", base_rev=0))
+    assert not lifecycle.select_late().exists()
 
 
 def test_the_staff_see_an_outage_and_only_instructors_act(

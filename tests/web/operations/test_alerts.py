@@ -1,7 +1,9 @@
 """Warnings on the home page, by mail and at /statusz, and the site on a full disk."""
 
 import errno
+import os
 import shutil
+import time
 from datetime import timedelta
 from types import SimpleNamespace
 from unittest.mock import Mock
@@ -15,12 +17,17 @@ from django.utils import timezone
 from redis.exceptions import RedisError
 
 from academy.accounts.tasks import expire_sessions
-from academy.monitoring import snapshots, workers
-from academy.monitoring.alerts import mail, state
+from academy.jobs import broker, worker
+from academy.jobs.models import Job
+from academy.jobs.queue import KINDS
+from academy.monitoring import snapshots, tasks, workers
+from academy.monitoring.alerts import mail, state, watcher
 from academy.monitoring.alerts.watcher import check_site
 from academy.monitoring.templatetags.alerts import list_warnings
 from academy.runtime.disk_space import GB
 from academy.site import health
+from academy.web import page_queue
+from labs import clock
 from labs.live import stream
 from labs.models import Poster
 from labs.tasks import expire_posters
@@ -102,6 +109,39 @@ def test_page_mail_and_status_agree_without_a_write(server, as_user, administrat
     assert "9.0\xa0GB free" in server.inbox.mails[0].get_content()
     server.now += timedelta(minutes=5)
     assert ask_status() == (503, "warning\n")
+
+
+def test_a_process_whose_slots_are_stuck_shows(server, monkeypatch):
+    slots = page_queue.Slots(pages_max=2)
+    slots.granted = {n: page_queue.Holder(n, time.monotonic() - 70 * n) for n in (0, 1)}
+    assert not slots.is_stuck()
+    slots.granted[2] = page_queue.Holder(2, time.monotonic() - 70)
+    monkeypatch.setattr(watcher, "close_old_connections", lambda: None)
+    watcher.try_to_check(slots.is_stuck())
+    assert ask_status() == (503, "warning\n")
+    assert f"process {os.getpid()} on" in server.inbox.mails[0].get_content()
+    watcher.try_to_check(is_stuck=False)
+    assert (server.run(2), ask_status()) == (["Resolved: A web process is stuck"], (200, "ok\n"))
+
+
+def test_a_queue_that_does_not_move_shows_and_a_long_one_does_not(server, monkeypatch):
+    def pass_minutes(count, each_minute=lambda: None):
+        for _ in range(count):
+            each_minute()
+            tasks.sample()
+            server.run()
+        return ask_status()[0]
+
+    monkeypatch.setattr(clock, "read_unix_s", lambda: server.now.timestamp())
+    kind = next(kind for kind in KINDS.values() if kind.queue == "default")
+    kind.enqueue_all([Job(key=str(n), sender="class:1") for n in range(20)])
+    assert pass_minutes(8, lambda: worker.due([kind]).first().delete()) == 200
+    assert pass_minutes(6, lambda: worker.due([kind]).last().delete()) == 503
+    assert "“default” has stopped moving" in state.load_state().active["queues"].text
+    Job.objects.all().delete()
+    assert pass_minutes(2) == 200
+    broker.client().lpush("live", "a message that no worker takes")
+    assert pass_minutes(6) == 503
 
 
 def test_a_restart_repeats_no_mail_and_the_file_needs_no_new_space(server):

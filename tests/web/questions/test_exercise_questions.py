@@ -2,6 +2,7 @@
 
 import json
 import re
+import uuid
 from dataclasses import replace
 from decimal import Decimal
 
@@ -84,6 +85,22 @@ def test_the_code_in_the_editor_at_the_deadline_is_marked(begin, as_user, alice,
     assert (points(hers), points(his)) == (4, 0)
     assert "Passed the test run." in student.get(editor(hers), follow=True).text
     assert "<b>no" not in as_user(bob).get(f"/attempts/{his.pk}/").text
+
+
+@pytest.mark.parametrize("in_attempt", [True, False])
+def test_a_save_that_was_held_up_replaces_no_later_one(begin, as_user, alice, in_attempt):
+    hers, _ = begin()
+    address, page = editor(hers) if in_attempt else "/exercises/echo/", uuid.uuid4()
+
+    def send(source, number, page=page):
+        headers = {"X-Requested-With": "fetch", "X-Save": f"{page} {number}"}
+        return as_user(alice).post(f"{address}save/", {"source": source}, headers=headers)
+
+    replies = [send("second", 2), send("first", 1), send("second", 2)]
+    assert [reply.status_code for reply in replies] == [200, 422, 200]
+    assert [one.source for one in Version.objects.all()] == ["second"]
+    assert "second</textarea>" in as_user(alice).get(address).text
+    assert send("another tab", 1, uuid.uuid4()).status_code == 200
 
 
 @pytest.mark.quick

@@ -35,8 +35,10 @@ class Site:
         await self.ready.setdefault(f"{scope['path']} is read", asyncio.Event()).wait()
         await send({"type": "http.response.body", "body": b""})
 
-    def ask(self, path, method="GET", body=(b"",), headers=()):
+    def ask(self, path, method="GET", body=(b"",), headers=(), session=None):
+        """Each request comes from another visitor, unless it has a `session` or a cookie."""
         visitor = Visitor(body)
+        headers = [(b"cookie", f"sessionid={session or uuid.uuid4()}".encode()), *headers]
         scope = {"type": "http", "path": path, "method": method, "headers": headers}
         scope["query_string"] = b"next=/"
         visitor.task = asyncio.ensure_future(self.turns(scope, visitor.receive, visitor.send))
@@ -125,18 +127,58 @@ async def test_an_attempts_page_goes_first_and_then_a_poll_a_beginning_and_a_rea
 )
 async def test_labs_pause_while_a_class_queues_unless_they_are_graded(method, path, pauses):
     site, free, graded = Site(pages_max=1), Run(place="lab:raft"), Run(place=f"attempt:{ATTEMPT}:1")
-    for _ in range(page_queue.URGENT_WAITERS_MAX + 1):
+    for _ in range(page_queue.URGENT_VISITORS_MAX + 1):
         site.ask(path, method)
     await site.wait_until_begun(path)
-    await site.wait_until_queued(page_queue.URGENT_WAITERS_MAX)
+    await site.wait_until_queued(page_queue.URGENT_VISITORS_MAX)
     assert not rush.must_yield(free) and not rush.is_on()
     site.ask(path, method)
-    await site.wait_until_queued(page_queue.URGENT_WAITERS_MAX + 1)
+    await site.wait_until_queued(page_queue.URGENT_VISITORS_MAX + 1)
     await until(lambda: rush.is_on() == pauses)
     await site.close()
     assert (rush.must_yield(free), rush.must_yield(graded)) == (pauses, False)
-    assert not page_queue.urgent_waiters
+    assert not page_queue.urgent_visitors
     assert redis_client.connection().ttl(rush.KEY) in (range(4) if pauses else [-2])
+
+
+@pytest.mark.parametrize(
+    "headers",
+    [
+        [(b"cookie", b"theme=dark; sessionid=alice")],
+        [(b"cookie", b"csrftoken=alice")],
+        [(b"cookie", b""), (b"authorization", b"Bearer alice")],
+        [(b"cookie", b"")],
+    ],
+)
+async def test_forty_reloads_of_one_visitor_take_one_slot_and_pause_no_lab(headers):
+    site, paths = Site(), [f"/attempts/{ATTEMPT}/?{n}" for n in range(40)]
+    for path in paths:
+        site.ask(path, headers=headers)
+    await settle()
+    site.ask("/lessons/8.3/")
+    await settle()
+    assert site.begun == [paths[0], "/lessons/8.3/"]
+    assert not rush.must_yield(Run(place="lab:raft")) and not rush.is_on()
+    for path in paths:
+        site.finish(path)
+    await site.wait_until_begun(paths[-1])
+    assert site.begun[2:] == paths[1:]
+    await site.close()
+    assert not site.turns.slots.parked and not page_queue.urgent_visitors
+
+
+async def test_a_visitors_answer_goes_before_their_other_requests_even_if_one_has_left():
+    site, answer = Site(), f"/attempts/{ATTEMPT}/drafts/"
+    _, left, _ = (site.ask(path, session="alice") for path in ("first", "left", "last"))
+    site.ask(answer, "POST", session="alice")
+    await until(lambda: sum(map(len, site.turns.slots.parked.values())) == 3)
+    left.leave()
+    await left.task
+    site.finish("first")
+    site.finish(answer)
+    await site.wait_until_begun("last")
+    assert site.begun == ["first", answer, "last"]
+    await site.close()
 
 
 async def test_a_page_that_still_waits_when_the_process_stops_tries_again_by_itself():
