@@ -23,11 +23,12 @@ from labs.studio.judge import WITHOUT_CACHE_ASIDE, as_judged, judge, turn_off_ca
 from labs.studio.repairs import describe_changes, list_repairs
 from labs.studio.scenario_run import ScenarioRun
 from labs.studio.trials import Trials
-from labs.studio.verdict import Advice, DesignVerdict, Progress, ScenarioResult
+from labs.studio.verdict import Advice, DesignVerdict, Progress
 
 SAVINGS_MAX = 8  # so many components, the most expensive ones, are tried with less
 STEPS_MAX = 10  # of a repair
 REMEDIES_MAX = 6  # so many are tried for one step
+HELPFUL = 0.8  # a remedy must shrink some harm to this share, since less may be chance
 NOT_FOUND = "The judge found no change that repairs this design. Start from the cause and its run."
 
 
@@ -83,26 +84,34 @@ def _take_step(
 ) -> Design | None:
     """The first remedy that saves the run within the budget, or else the one that helps most."""
     repairs = (one for one in list_repairs(tried[-1], trials.brief, missed) if one[1] not in tried)
-    helpful = []
+    helpful, before = [], _measure_miss(missed, tried[-1])
     for suspect, design in islice(repairs, REMEDIES_MAX):
         text = f"Trying {suspect.remedy}"
-        result = trials.play(text, design, scenario, missed.result.turn).result
-        if _measure_miss(result) >= _measure_miss(missed.result):
+        run = trials.play(text, design, scenario, missed.result.turn)
+        pairs = zip(_measure_miss(run, design), before, strict=True)
+        if not run.result.met and not any(now < HELPFUL * then for now, then in pairs):
             continue
         meters = trials.play(text, design, ORDINARY_DAY, 0).components.values()
         cost = sum(meter.get(item, 0) for meter in meters for item in ITEMS)
         is_too_costly = cost > trials.brief.budget_dollars
-        if result.met and not is_too_costly:
+        if run.result.met and not is_too_costly:
             return design
-        helpful.append((is_too_costly, _measure_miss(result), design))
+        helpful.append((is_too_costly, _measure_miss(run, design), design))
     return min(helpful, key=lambda one: one[:2])[2] if helpful else None
 
 
-def _measure_miss(result: ScenarioResult) -> tuple[bool, int, int, float]:
-    """Less is better. Unlike the credit, it tells a wide miss from a wider one."""
-    failed = max(0, result.availability_percent_min - result.availability_percent)
-    slow = max(0, result.p99_ms / result.p99_ms_max - 1)
-    return not result.met, result.anomalies, result.lost_writes, failed + slow + result.late_jobs
+def _measure_miss(run: ScenarioRun, design: Design) -> tuple[float, ...]:
+    """The gravest harm first. Unlike the credit, it tells a wide miss from a wider one."""
+    result, clients = run.result, next(one for one in design.boxes if one.part == "people")
+    return (
+        not result.met,
+        result.anomalies,
+        result.lost_writes,
+        result.late_jobs,
+        max(0, result.availability_percent_min - result.availability_percent),
+        max(0, result.p99_ms - result.p99_ms_max),
+        run.components[clients.id]["dropped"],
+    )
 
 
 def _judge_again(trials: Trials, design: Design) -> DesignVerdict:

@@ -26,8 +26,11 @@ def new_component(design: Design, part: str, region: str, x: int, y: int) -> Com
         abs(component.x - x) < COLUMN and abs(component.y - y) < ROW for component in design.boxes
     ):
         y += ROW
-    id = next(free_ids(design, part))
-    return Component(id=id, part=part, name=COMPONENT_TYPES[part].title, x=x, y=y, region=region)
+    title, taken = COMPONENT_TYPES[part].title, {component.name for component in design.boxes}
+    name = next(
+        one for one in chain([title], (f"{title} {n}" for n in count(2))) if one not in taken
+    )
+    return Component(id=next(free_ids(design, part)), part=part, name=name, x=x, y=y, region=region)
 
 
 def join(design: Design, source: Component, target: Component) -> Change:

@@ -31,7 +31,7 @@ class Repair(NamedTuple):
 
 def list_repairs(design: Design, brief: Brief, missed: ScenarioRun) -> Iterator[Repair]:
     """The likeliest first. Each is a different design that can work and uses only what is open."""
-    seen = [design]
+    seen: list[list[str]] = [[]]
     for suspect in (suspect for suspect in missed.suspects if suspect.remedy):
         try:
             repaired = changed(design, suspect.change)
@@ -43,9 +43,9 @@ def list_repairs(design: Design, brief: Brief, missed: ScenarioRun) -> Iterator[
         for locked in list(find_locked(repaired, brief)):
             repaired = repaired if locked.fix.remove else changed(repaired, locked.fix)
         repaired = _retry_in_one_layer(design, repaired, brief)
-        is_new = all(describe_changes(other, repaired) for other in seen)
-        if is_new and not any(problem.blocks for problem in problems(repaired, brief)):
-            seen.append(repaired)
+        steps = describe_changes(design, repaired)
+        if steps not in seen and not any(problem.blocks for problem in problems(repaired, brief)):
+            seen.append(steps)
             yield Repair(suspect, repaired)
 
 
@@ -65,7 +65,7 @@ def _retry_in_one_layer(before: Design, design: Design, brief: Brief) -> Design:
 
 
 def describe_changes(before: Design, after: Design) -> list[str]:
-    """What to do on the board, in sentences that use its labels."""
+    """What to do on the board, in sentences that use its labels. No remedy removes a component."""
     old, new = ({_identify(wire): wire for wire in one.wires} for one in (before, after))
     gone = [wire for key, wire in old.items() if key not in new]
     added = [wire for key, wire in new.items() if key not in old]
@@ -104,7 +104,7 @@ def _describe_component(old: Component | None, new: Component, place: str) -> st
         action, old = f"Add “{new.type.title}”", Component(id=new.id, part=new.part)
         if new.type.placed != "everywhere" and new.region != old.region:
             action += f" in {PLACES[new.region][0]}"
-        action += place
+        action += place + f" as {new.title}" * (new.title != new.type.title)
     elif old.part != new.part:
         known = {setting.name for setting in new.type.settings}
         action = f"Change the type of {new.title} to “{new.type.title}”"

@@ -14,6 +14,7 @@ from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of, play
 from labs.studio.library import briefs, reference
 from labs.studio.problems import problems
+from labs.studio.repairs import describe_changes, list_repairs
 from labs.studio.scenario_run import play as play_scenario
 from tests.tiers import repeats
 
@@ -123,6 +124,8 @@ def test_every_missed_day_has_a_cause_on_the_board(case):
     played = play_scenario(design, brief, scenario, case, case)
     ids = {one.id for one in (*design.boxes, *design.wires)}
     assert played.suspects and {one.culprit for one in played.suspects} <= ids
+    for repair in list_repairs(design, brief, played):
+        assert describe_changes(design, repair.design)
 
 
 def test_two_databases_for_the_same_data_must_be_joined():

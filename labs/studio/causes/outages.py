@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from labs.catalog.studio.design import Component, Wire
-from labs.catalog.studio.palette import ZONES
+from labs.catalog.studio.design import Change, Component, Wire
+from labs.catalog.studio.palette import COMPUTE, PROXIES, ZONES
 from labs.studio import fixes
 from labs.studio.causes.components import complete
 from labs.studio.causes.evidence import Evidence
@@ -41,6 +41,7 @@ def lost_region(run: Evidence) -> Iterator[Suspect]:
         others = [run.ends(one)[1] for one in run.wiring.out[source.id] if one not in dead]
         if source.part == "people" or all(one.part != target.part for one in others):
             text = f"{source.title} had nothing in another region to replace {target.title}."
+            yield from _connect_standby(run, wire, text)
             yield Suspect(wire.id, text)
         if source.part == "dns" and source["ttl_s"] > 1:
             text = (
@@ -50,12 +51,33 @@ def lost_region(run: Evidence) -> Iterator[Suspect]:
             yield with_settings(source, text, "a time to live of 1 s", ttl_s=1)
 
 
+def _connect_standby(run: Evidence, dead: Wire, text: str) -> Iterator[Suspect]:
+    """For a way into another region that is drawn, but that no request takes."""
+    source, called = run.ends(dead)[0], {wire.target for wire in run.design.wires}
+    for entry in run.wiring.of_type(*PROXIES, *COMPUTE):
+        if entry.id in called or entry.part not in source.type.asks or run.has_stopped(entry):
+            continue
+        change = fixes.join(run.design, source, entry)
+        if source.part == "people":  # who know only one address
+            dns = fixes.beside(run.design, "dns", source.region, source).having(ttl_s=1)
+            with_wire = replace(run.design, wires=run.design.wires + change.wires)
+            change = fixes.insert(with_wire, dns, [dead, *change.wires])
+        yield Suspect(dead.id, text, f"a wire to {entry.title}", change)
+
+
 def single_points(run: Evidence) -> Iterator[Suspect]:
     if run.happens("dead-region"):
         return
-    for component in filter(run.is_lost, run.components):
-        if not _has_twin(run, component):
-            yield complete(run, _single_point(component))
+    lost = [one for one in filter(run.is_lost, run.components) if not _has_twin(run, one)]
+    alone = [complete(run, _single_point(component)) for component in lost]
+    awaited = [one for one, box in zip(alone, lost, strict=True) if not run.is_queued(box)]
+    yield from awaited
+    if awaited[1:]:  # a request that needs them all gains nothing from one
+        boxes = tuple(box for one in awaited for box in one.change.boxes)
+        wires = tuple(wire for one in awaited for wire in one.change.wires)
+        change = Change(boxes=boxes, wires=wires)
+        yield replace(awaited[0], remedy="to remove every single point of failure", change=change)
+    yield from (one for one in alone if one not in awaited)
     for wire in run.wires:
         first, *others = run.servers[wire.target]
         is_outside = run.ends(wire)[0].type.placed == "everywhere"

@@ -11,7 +11,7 @@ from labs.catalog.studio.palette import CORES
 
 
 class Suspect(msgspec.Struct, frozen=True):
-    """`culprit`: the id of a component or wire. `remedy` describes `change`, after "With"."""
+    """`culprit`: the id of a component or wire. `remedy` describes `change`, after "Trying"."""
 
     culprit: str
     text: str
