@@ -90,8 +90,8 @@ class Judgement(Drawn, JudgeRequest):
     brief = models.JSONField()  # may have hidden days, so it never leaves the server
     conditions = models.CharField(max_length=32)  # verdicts with the same ones can be compared
     runs = models.JSONField(default=dict)  # results so far, with which any worker can go on
-    first = models.JSONField(default=list)  # the names of the scenarios to play first
-    advice = models.JSONField(default=dict)
+    first = models.JSONField(default=list, db_default=[])  # the scenarios to play first
+    advice = models.JSONField(default=dict, db_default={})
 
     class Meta:
         ordering = ["-created_at"]

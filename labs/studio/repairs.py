@@ -134,4 +134,4 @@ def _describe_settings(
 def _describe_value(setting: Parameter, value: bool | int | str) -> str:
     if isinstance(value, bool):
         return "on" if value else "off"
-    return f"{value:,} {setting.unit}".strip() if isinstance(value, int) else value
+    return f"{value:,}\N{NO-BREAK SPACE}{setting.unit}".strip() if isinstance(value, int) else value
