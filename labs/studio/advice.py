@@ -11,6 +11,7 @@ from labs.catalog.studio.palette import ALL, MAJORITY, NONE
 from labs.catalog.studio.placement import one_way_us, placements_of
 from labs.catalog.studio.wiring import SERVICES, Wiring, cache_ttl_s, carries
 from labs.studio import fixes
+from labs.studio.ladder import list_open
 from labs.studio.verdict import Problem
 
 # type of component -> why it may get nothing although it is wired
@@ -60,12 +61,28 @@ def _one_address(design: Design, wiring: Wiring) -> Iterator[Problem]:
     for component, task in wiring.visits():
         ways = wiring.ways(component, task) if component.part == "people" else []
         entries = [one for one in ways if one.target not in static]
-        if len({entry.target for entry in entries}) > 1:
+        if len({entry.target for entry in entries}) < 2:
+            continue
+        if "dns" in list_open(wiring.brief).parts:
             between = names or fixes.beside(design, "dns", component.region, component)
             others = [one for one in entries if one.target != between.id]
-            fix = fixes.insert(design, between, others)
-            text = "Users know one address for a request, so they use only one of these wires."
-            yield Problem(text=text, wire=entries[-1].id, fix_title="Let DNS choose", fix=fix)
+            title, fix = "Let DNS choose", fixes.insert(design, between, others)
+        else:
+            title, fix = _join_entries(design, wiring, entries)
+        text = "Users know one address for a request, so they use only one of these wires."
+        yield Problem(text=text, wire=entries[-1].id, fix_title=title, fix=fix)
+
+
+def _join_entries(design: Design, wiring: Wiring, entries: list[Wire]) -> tuple[str, Change]:
+    """Without DNS, one of the addresses must lead to the others, or a new load balancer to all."""
+    for entry in entries:
+        behind = wiring.downstream(entry.target)[1:]
+        if shortcuts := tuple(one.id for one in entries if one.target in behind):
+            title = f"Remove the wire that bypasses {wiring.components[entry.target].title}"
+            return title, Change(remove=shortcuts)
+    users, first = (wiring.components[id] for id in (entries[0].source, entries[0].target))
+    between = fixes.beside(design, "balancer", first.region, users)
+    return "Put a load balancer in between", fixes.insert(design, between, entries)
 
 
 def _idle(design: Design, wiring: Wiring) -> Iterator[Problem]:

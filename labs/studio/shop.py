@@ -112,10 +112,12 @@ def _spread(design: Design) -> Design:
     """Moves each component that covers an earlier one to the first free place below it."""
     placed: list[Component] = []
     for box in design.boxes:
-        if any(
-            abs(box.x - one.x) < BOX_WIDTH and abs(box.y - one.y) < BOX_HEIGHT for one in placed
-        ):
+        if any(is_overlap(box, one) for one in placed):
             free = fixes.new_component(design, box.part, box.region, box.x, box.y)
             design = changed(design, Change(boxes=(replace(box, x=free.x, y=free.y),)))
         placed.append(design.boxes[len(placed)])
     return design
+
+
+def is_overlap(one: Component, other: Component) -> bool:
+    return abs(one.x - other.x) < BOX_WIDTH and abs(one.y - other.y) < BOX_HEIGHT
