@@ -30,8 +30,8 @@ requests:
   - {name: page, share: 3, work_ms: 20, data_ms: 100, keys: 10, stale_s: 600,
      must_reach_service: true, answer_bytes: 8000}
   - {name: order, writes: true, work_ms: 20, data_ms: 20, stored_bytes: 500}
-objectives: {p99_ms: 800, availability_percent: 99}
-budget_dollars: 340
+objectives: {p99_ms: 700, availability_percent: 99}
+budget_dollars: 355
 days:
   - {name: crash, title: A machine stops, hidden: false, seconds: 10, p99_ms: 4000,
      availability_percent: 50, recovery_s: 4, incidents: [{what: crash, of: service}]}

@@ -7,8 +7,8 @@ chapter:
   lesson: "8.2"
   trouble: slow-reviews
   task: >-
-    Serve every page within a second, however slow the reviews are. A page without reviews is better
-    than no page, but on an ordinary day customers expect to see them.
+    Serve pages within 700 ms, however slow the reviews are. A page without reviews is better than
+    no page, but on an ordinary day customers expect to see them.
   hints:
     - >-
       You cannot repair another company's service. You can only decide how long to wait for it, and
@@ -36,12 +36,12 @@ requests:
   - {name: order, writes: true, work_ms: 20, data_ms: 20, stored_bytes: 500}
 providers:
   - {name: reviews, work_ms: 30, optional: true}
-objectives: {p99_ms: 800, availability_percent: 99}
-budget_dollars: 340
+objectives: {p99_ms: 700, availability_percent: 99}
+budget_dollars: 355
 days:
   - {name: crash, title: A machine stops, hidden: false, seconds: 10, p99_ms: 4000,
      availability_percent: 50, recovery_s: 4, incidents: [{what: crash, of: service}]}
   - {name: newsletter, title: The newsletter goes out, hidden: false, seconds: 8,
      incidents: [{what: spike, times: 4}]}
-  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8,
      incidents: [{what: slow, of: reviews, times: 50}]}

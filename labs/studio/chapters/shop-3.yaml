@@ -18,7 +18,7 @@ chapter:
     - >-
       Select Database, set Replicas to 1, and turn on Synchronous replication.
   concepts: [replication-sync]
-  settings: [database.replicas, database.synchronous, database.replica_reads]
+  settings: [database.replicas, database.synchronous]
   survives: the loss of its database's machine
   teaser: The one machine that holds all your orders fails.
 users:
@@ -30,13 +30,13 @@ requests:
 providers:
   - {name: reviews, work_ms: 30, optional: true}
 objectives: {p99_ms: 800, availability_percent: 99}
-budget_dollars: 410
+budget_dollars: 425
 days:
   - {name: crash, title: A machine stops, hidden: false, seconds: 10, p99_ms: 4000,
      availability_percent: 50, recovery_s: 4, incidents: [{what: crash, of: service}]}
   - {name: newsletter, title: The newsletter goes out, hidden: false, seconds: 8,
      incidents: [{what: spike, times: 4}]}
-  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8,
      incidents: [{what: slow, of: reviews, times: 50}]}
   - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 10,
      p99_ms: 4000, availability_percent: 50, recovery_s: 4, incidents: [{what: crash,

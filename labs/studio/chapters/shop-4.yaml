@@ -9,7 +9,8 @@ chapter:
   trouble: slow-payment
   task: >-
     Confirm orders quickly even while payments are slow. A card may be charged up to 30 seconds
-    after its order was confirmed, but it must be charged exactly once, even if a machine stops.
+    after its order was confirmed, but it must be charged exactly once, even if the machine that
+    charges it restarts.
   hints:
     - >-
       The customer needs to know that the order is stored, but need not wait for the charge.
@@ -19,10 +20,10 @@ chapter:
       so the provider must be able to recognise a repeated charge.
     - >-
       Add a Queue and Workers, and wire Shop to Queue, Queue to Workers, and Workers to Payment.
-      Then select Payment and give it an Idempotency key for each order.
+      Then select Customers, and set Idempotency key to per-operation.
   concepts: [propagation-delay, idempotency, delivery-guarantees]
   parts: [queue, workers]
-  settings: [queue.at_once, workers.machines, workers.size]
+  settings: [people.idempotency_key, queue.at_once, workers.machines, workers.size]
   survives: "slow payments, without charging anybody twice"
   teaser: Customers start to pay by card, and the payment provider cannot keep up.
   delivers:
@@ -39,18 +40,19 @@ requests:
      later_s: 30, later_only: [payment]}
 providers:
   - {name: reviews, work_ms: 30, optional: true}
-  - {name: payment, work_ms: 150, at_once: 8}
-objectives: {p99_ms: 800, availability_percent: 99}
-budget_dollars: 490
+  - {name: payment, work_ms: 100, at_once: 10, charges: true}
+objectives: {p99_ms: 800, availability_percent: 99, no_duplicates: true}
+budget_dollars: 495
 days:
   - {name: crash, title: A machine stops, hidden: false, seconds: 10, p99_ms: 4000,
      availability_percent: 50, recovery_s: 4, incidents: [{what: crash, of: service}]}
   - {name: newsletter, title: The newsletter goes out, hidden: false, seconds: 8,
      incidents: [{what: spike, times: 4}]}
-  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8,
      incidents: [{what: slow, of: reviews, times: 50}]}
   - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 10,
      p99_ms: 4000, availability_percent: 50, recovery_s: 4, incidents: [{what: crash,
      of: database}]}
   - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
-     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}
+     incidents: [{what: slow, of: payment, times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6,
+     for_s: 1}]}

@@ -6,7 +6,7 @@ story: >-
   leader has noticed nothing.
 chapter:
   lesson: "8.5"
-  trouble: database-crash
+  trouble: partition
   task: >-
     Lose no confirmed order when the database's leader is cut off from its followers. Orders may
     fail for a moment, but after four seconds the shop must take them again.
@@ -18,8 +18,10 @@ chapter:
       A majority of two is both of them, so two machines that need a majority stop as soon as one is
       missing.
     - >-
-      Select Database, set Replicas to 2, and let it fail over by majority.
+      Select Database. Set “Failover by” to majority, and Replicas to 2, which makes three votes
+      with the leader.
   concepts: [split-brain, majority, raft-election]
+  settings: [database.failover, database.witness]
   survives: a network partition
   teaser: A switch fails, and your database suddenly has two leaders.
 users:
@@ -31,18 +33,21 @@ requests:
      later_s: 30, later_only: [payment]}
 providers:
   - {name: reviews, work_ms: 30, optional: true}
-  - {name: payment, work_ms: 150, at_once: 8}
-objectives: {p99_ms: 800, availability_percent: 99}
-budget_dollars: 560
+  - {name: payment, work_ms: 100, at_once: 10, charges: true}
+objectives: {p99_ms: 800, availability_percent: 99, no_duplicates: true, no_split_brain: true}
+budget_dollars: 565
 days:
   - {name: crash, title: A machine stops, hidden: false, seconds: 10, p99_ms: 4000,
      availability_percent: 50, recovery_s: 4, incidents: [{what: crash, of: service}]}
   - {name: newsletter, title: The newsletter goes out, hidden: false, seconds: 8,
      incidents: [{what: spike, times: 4}]}
-  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8,
      incidents: [{what: slow, of: reviews, times: 50}]}
   - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 10,
      p99_ms: 4000, availability_percent: 50, recovery_s: 4, incidents: [{what: crash,
      of: database}]}
   - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
-     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}
+     incidents: [{what: slow, of: payment, times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6,
+     for_s: 1}]}
+  - {name: partition, title: The leader is cut off, hidden: false, seconds: 10, p99_ms: 4000,
+     availability_percent: 50, recovery_s: 4, incidents: [{what: cut-leader}]}

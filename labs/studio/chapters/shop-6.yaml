@@ -16,9 +16,9 @@ chapter:
       up early enough and tried again.
     - >-
       Retry in one layer only, where it covers both kinds of crash. The timeout must be longer than
-      a healthy request takes, and all attempts together must outlast a failover.
+      a page that waits for slow reviews, and all attempts together must outlast a failover.
     - >-
-      Select the wire from Load balancer to Shop. Set Timeout to 700 ms and Attempts to 4.
+      Select the wire from Load balancer to Shop. Set Timeout to 1000 ms and Attempts to 3.
   concepts: [failure-as-input, timeouts, retries, idempotency]
   settings: [wire.attempts, wire.backoff, wire.budget_percent, wire.breaker_failures]
   survives: a crash that no customer notices
@@ -32,17 +32,20 @@ requests:
      later_s: 30, later_only: [payment]}
 providers:
   - {name: reviews, work_ms: 30, optional: true}
-  - {name: payment, work_ms: 150, at_once: 8}
-objectives: {p99_ms: 800, availability_percent: 99}
-budget_dollars: 560
+  - {name: payment, work_ms: 100, at_once: 10, charges: true}
+objectives: {p99_ms: 800, availability_percent: 99, no_duplicates: true, no_split_brain: true}
+budget_dollars: 565
 days:
   - {name: crash, title: A machine stops, hidden: false, seconds: 8, p99_ms: 3000,
      incidents: [{what: crash, of: service}]}
   - {name: newsletter, title: The newsletter goes out, hidden: false, seconds: 8,
      incidents: [{what: spike, times: 4}]}
-  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
+  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8,
      incidents: [{what: slow, of: reviews, times: 50}]}
   - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 8,
      p99_ms: 3000, incidents: [{what: crash, of: database}]}
   - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
-     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}
+     incidents: [{what: slow, of: payment, times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6,
+     for_s: 1}]}
+  - {name: partition, title: The leader is cut off, hidden: false, seconds: 10, p99_ms: 4000,
+     availability_percent: 50, recovery_s: 4, incidents: [{what: cut-leader}]}

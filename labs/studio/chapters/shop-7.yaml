@@ -18,8 +18,9 @@ chapter:
       Let the number of the shop's machines follow the load. Then spread the shop and the database
       over zones, so that the database keeps its majority whichever zone fails.
     - >-
-      Change the type of Shop to Autoscaled fleet, set Most machines to 10, and give it the zones a
-      and b. Give Database the zones a, b and c.
+      Change the type of Shop to Autoscaled fleet, and give it the zones a and b. Give Database the
+      zones a, b and c. If your shop cannot do without its cache, that needs two machines in two
+      zones as well.
   concepts: [cloud, regions-zones]
   parts: [fleet]
   settings: [fleet.machines, fleet.most, fleet.busy_percent, fleet.size, fleet.zones, service.zones,
@@ -35,15 +36,16 @@ requests:
      later_s: 30, later_only: [payment]}
 providers:
   - {name: reviews, work_ms: 30, optional: true}
-  - {name: payment, work_ms: 150, at_once: 8}
-objectives: {p99_ms: 800, availability_percent: 99}
-budget_dollars: 620
+  - {name: payment, work_ms: 100, at_once: 10, charges: true}
+objectives: {p99_ms: 800, availability_percent: 99, no_duplicates: true, no_split_brain: true}
+budget_dollars: 580
 days:
-  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
-     incidents: [{what: slow, of: reviews, times: 50}]}
-  - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
-     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}
-  - {name: sale, title: The sale day, hidden: false, seconds: 16, p99_ms: 1500,
+  - {name: partition, title: The leader is cut off, hidden: false, seconds: 10, p99_ms: 4000,
+     availability_percent: 50, recovery_s: 4, incidents: [{what: cut-leader}]}
+  - {name: slow-providers, title: Reviews and payments are slow, hidden: false, seconds: 10,
+     p99_ms: 1500, incidents: [{what: slow, of: reviews, times: 50}, {what: slow, of: payment,
+     times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6, for_s: 1}]}
+  - {name: sale, title: The sale day, hidden: false, seconds: 16, p99_ms: 2000,
      availability_percent: 98, incidents: [{what: spike, times: 6, at_s: 1, rise_s: 14}]}
   - {name: dead-zone, title: A zone loses power, hidden: false, seconds: 8, p99_ms: 3000,
-     incidents: [{what: dead-zone}]}
+     availability_percent: 92, recovery_s: 4, incidents: [{what: dead-zone}]}

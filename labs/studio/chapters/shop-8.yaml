@@ -12,11 +12,11 @@ chapter:
     - >-
       More machines would only serve the bots faster. What tells a bot from a customer?
     - >-
-      A customer sends a request now and then, and each bot sends more than a hundred a second.
+      A customer sends a request now and then, and each bot sends more than a hundred in a second.
       Refuse the excess of each user before it costs any work.
     - >-
       Add a Rate limiter between Customers and Load balancer, and remove the wire that bypasses it.
-      Keep Limit per on user, and set Limit to 2.
+      Its default of 5 requests per second for each user is enough.
   concepts: [rate-limiting]
   parts: [gateway]
   settings: [gateway.per, gateway.requests, gateway.burst]
@@ -31,17 +31,18 @@ requests:
      later_s: 30, later_only: [payment]}
 providers:
   - {name: reviews, work_ms: 30, optional: true}
-  - {name: payment, work_ms: 150, at_once: 8}
-objectives: {p99_ms: 800, availability_percent: 99}
-budget_dollars: 780
+  - {name: payment, work_ms: 100, at_once: 10, charges: true}
+objectives: {p99_ms: 800, availability_percent: 99, no_duplicates: true, no_split_brain: true}
+budget_dollars: 720
 days:
-  - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8, p99_ms: 1000,
-     incidents: [{what: slow, of: reviews, times: 50}]}
-  - {name: slow-payment, title: Payments are slow, hidden: false, seconds: 10,
-     incidents: [{what: slow, of: payment, times: 8, for_s: 6}]}
-  - {name: sale, title: The sale day, hidden: false, seconds: 16, p99_ms: 1500,
+  - {name: partition, title: The leader is cut off, hidden: false, seconds: 10, p99_ms: 4000,
+     availability_percent: 50, recovery_s: 4, incidents: [{what: cut-leader}]}
+  - {name: slow-providers, title: Reviews and payments are slow, hidden: false, seconds: 10,
+     p99_ms: 1500, incidents: [{what: slow, of: reviews, times: 50}, {what: slow, of: payment,
+     times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6, for_s: 1}]}
+  - {name: sale, title: The sale day, hidden: false, seconds: 16, p99_ms: 2000,
      availability_percent: 98, incidents: [{what: spike, times: 6, at_s: 1, rise_s: 14}]}
   - {name: dead-zone, title: A zone loses power, hidden: false, seconds: 8, p99_ms: 3000,
-     incidents: [{what: dead-zone}]}
+     availability_percent: 92, recovery_s: 4, incidents: [{what: dead-zone}]}
   - {name: bots, title: The bots arrive, hidden: false, seconds: 6, incidents: [{what: flood,
      times: 15}]}

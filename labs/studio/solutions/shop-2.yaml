@@ -21,7 +21,7 @@ design:
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
 alternative_reasons: >-
-  A timeout of 600 ms also keeps pages within a second. More of them get their reviews on a slow
+  A timeout of 500 ms also keeps pages within their limit. More of them get their reviews on a slow
   day, but every customer waits longer for the others.
 alternative:
   boxes:
@@ -36,4 +36,4 @@ alternative:
     - {id: people-balancer, source: people, target: balancer}
     - {id: balancer-shop, source: balancer, target: shop}
     - {id: shop-cache, source: shop, target: cache}
-    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 600, fallback: true}}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 500, fallback: true}}

@@ -20,8 +20,8 @@ design:
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
 alternative_reasons: >-
-  A second database that is wired behind the first is a follower too. It costs the same here, and as
-  a component of its own it can have another size or, later, another region.
+  A second database that is wired behind the first is a follower too. As a component of its own it
+  can have another size, but the shop needs a wire to it, or nobody would call it after a failover.
 alternative:
   boxes:
     - {id: people, part: people, name: Customers, x: 0, y: 0}
@@ -38,3 +38,4 @@ alternative:
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: database-follower, source: database, target: follower}
+    - {id: shop-follower, source: shop, target: follower}

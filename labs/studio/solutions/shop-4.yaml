@@ -1,13 +1,15 @@
 reasons: >-
   The shop stores the order, puts its payment into a queue and answers at once. While the provider
-  is slow, the backlog grows and no customer waits. The queue delivers each job at least once, so
-  every charge carries its order's idempotency key, and the provider ignores a repetition.
+  is slow, the backlog grows and no customer waits. The queue delivers each job at least once, so a
+  charge can be repeated. The customer's browser therefore makes one idempotency key for the order,
+  and the provider skips a key that it has seen.
 cost: >-
   You pay for a queue and a worker, and a customer can now get a confirmation for an order whose
   card is declined later.
 design:
   boxes:
-    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: people, part: people, name: Customers, x: 0, y: 0,
+       settings: {idempotency_key: per-operation}}
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 1,
        synchronous: true}}
@@ -31,7 +33,8 @@ alternative_reasons: >-
   The key is still needed, because a worker can stop between a charge and its acknowledgement.
 alternative:
   boxes:
-    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: people, part: people, name: Customers, x: 0, y: 0,
+       settings: {idempotency_key: per-operation}}
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 1,
        synchronous: true}}

@@ -7,10 +7,11 @@ cost: >-
   although one machine still works.
 design:
   boxes:
-    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: people, part: people, name: Customers, x: 0, y: 0,
+       settings: {idempotency_key: per-operation}}
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 2,
-       synchronous: true}}
+       synchronous: true, failover: majority}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
     - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
     - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
@@ -27,14 +28,15 @@ design:
     - {id: queue-workers, source: queue, target: workers}
     - {id: workers-payment, source: workers, target: payment}
 alternative_reasons: >-
-  The third vote can be a witness, which stores no data and is cheaper than a replica. But then only
-  two machines hold the orders, and after one has failed there is no second copy.
+  The third vote can be a witness, which stores no data and stays small when the database grows. But
+  only two machines then hold the orders, so after one has failed there is no second copy.
 alternative:
   boxes:
-    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: people, part: people, name: Customers, x: 0, y: 0,
+       settings: {idempotency_key: per-operation}}
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 1,
-       synchronous: true}}
+       synchronous: true, failover: majority, witness: washington}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
     - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
     - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}

@@ -7,11 +7,12 @@ cost: >-
   has to wait.
 design:
   boxes:
-    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: people, part: people, name: Customers, x: 0, y: 0,
+       settings: {idempotency_key: per-operation}}
     - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
-       most: 10}}
+       most: 8}}
     - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
-       settings: {replicas: 2, synchronous: true}}
+       settings: {replicas: 2, synchronous: true, failover: majority}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
     - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
     - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
@@ -21,7 +22,7 @@ design:
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}
-    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3}}
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: shop-queue, source: shop, target: queue}
@@ -32,11 +33,12 @@ alternative_reasons: >-
   have more headroom when the sale begins. You pay for the third machine all month.
 alternative:
   boxes:
-    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: people, part: people, name: Customers, x: 0, y: 0,
+       settings: {idempotency_key: per-operation}}
     - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3,
-       most: 10}}
+       most: 8}}
     - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
-       settings: {replicas: 2, synchronous: true}}
+       settings: {replicas: 2, synchronous: true, failover: majority}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
     - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
     - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
@@ -46,7 +48,7 @@ alternative:
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}
-    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3}}
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: shop-queue, source: shop, target: queue}

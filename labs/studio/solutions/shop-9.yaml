@@ -8,22 +8,23 @@ cost: >-
   until it expires.
 design:
   boxes:
-    - {id: people, part: people, name: Customers, x: -480, y: 0}
+    - {id: people, part: people, name: Customers, x: -480, y: 0,
+       settings: {idempotency_key: per-operation}}
     - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
-       most: 10}}
+       most: 8}}
     - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
-       settings: {replicas: 2, synchronous: true, size: medium}}
+       settings: {replicas: 2, synchronous: true, failover: majority, size: medium}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
     - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
     - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
     - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
     - {id: queue, part: queue, name: Queue, x: 720, y: 280}
     - {id: workers, part: workers, name: Workers, x: 960, y: 280}
-    - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0, settings: {requests: 2}}
-    - {id: cdn, part: cdn, name: CDN, x: -240, y: 0}
+    - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0}
+    - {id: cdn, part: cdn, name: CDN, x: -240, y: 0, settings: {ttl_s: 3600}}
   wires:
     - {id: shop-database, source: shop, target: database}
-    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3}}
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: shop-queue, source: shop, target: queue}
@@ -37,22 +38,23 @@ alternative_reasons: >-
   shards when no larger machine exists, but a query across all orders must now ask each of them.
 alternative:
   boxes:
-    - {id: people, part: people, name: Customers, x: -480, y: 0}
+    - {id: people, part: people, name: Customers, x: -480, y: 0,
+       settings: {idempotency_key: per-operation}}
     - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
-       most: 10}}
+       most: 8}}
     - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
-       settings: {replicas: 2, synchronous: true, shards: 2}}
+       settings: {replicas: 2, synchronous: true, failover: majority, shards: 2}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
     - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
     - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
     - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
     - {id: queue, part: queue, name: Queue, x: 720, y: 280}
     - {id: workers, part: workers, name: Workers, x: 960, y: 280}
-    - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0, settings: {requests: 2}}
-    - {id: cdn, part: cdn, name: CDN, x: -240, y: 0}
+    - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0}
+    - {id: cdn, part: cdn, name: CDN, x: -240, y: 0, settings: {ttl_s: 3600}}
   wires:
     - {id: shop-database, source: shop, target: database}
-    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 700, attempts: 4}}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3}}
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: shop-queue, source: shop, target: queue}
