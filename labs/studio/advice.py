@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from labs.catalog.studio.design import Change, Component, Design, Wire
-from labs.catalog.studio.palette import ALL, MAJORITY, NONE
+from labs.catalog.studio.palette import ALL, COMPUTE, MAJORITY, NONE
 from labs.catalog.studio.placement import one_way_us, placements_of
 from labs.catalog.studio.wiring import SERVICES, Wiring, cache_ttl_s, carries
 from labs.studio import fixes
@@ -102,7 +102,7 @@ def _idle(design: Design, wiring: Wiring) -> Iterator[Problem]:
 
 def _connection(design: Design, wiring: Wiring, component: Component, text: str) -> Problem:
     """Lead a wire that goes past the component into it, or finish a way that ends at a cache or at
-    workers. Otherwise remove the component.
+    workers, or let DNS or the CDN reach a standby. Otherwise remove the component.
     """
     if wire := _shortcut(design, wiring, component):
         source = wiring.components[wire.source]
@@ -116,12 +116,25 @@ def _connection(design: Design, wiring: Wiring, component: Component, text: str)
             if any(cache == component for cache, _ in joined.list_lookups()):
                 title = f"Connect {service.title} to {component.title}"
                 return Problem(text=text, box=component.id, fix_title=title, fix=fix)
+    if (edge := next(iter(wiring.of_type("dns", "cdn")), None)) and _is_standby(wiring, component):
+        title = f"Connect {edge.title} to {component.title}"
+        fix = fixes.join(design, edge, component)
+        return Problem(text=text, box=component.id, fix_title=title, fix=fix)
     last = wiring.components[wiring.downstream(component.id)[-1]]
     database = next(iter(wiring.of_type("database")), None)
     if last.part not in ("cache", "workers") or wiring.out[last.id] or database is None:
         return removal(component, text)
     title, fix = f"Connect {last.title} to {database.title}", fixes.join(design, last, database)
     return Problem(text=text, box=component.id, fix_title=title, fix=fix)
+
+
+def _is_standby(wiring: Wiring, component: Component) -> bool:
+    """Whether a service could take every request, in a region where no other does."""
+    regions = {one.region for one, _ in wiring.visits() if one.part in COMPUTE}
+    is_elsewhere = component.part in COMPUTE and component.region not in regions
+    return is_elsewhere and all(
+        wiring.serves(component, one) for one in wiring.tasks if not one.need
+    )
 
 
 def _shortcut(design: Design, wiring: Wiring, component: Component) -> Wire | None:

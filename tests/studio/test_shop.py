@@ -1,0 +1,177 @@
+"""The shop's chapters: what each opens, and how a design gets from one into the next."""
+
+import json
+from itertools import combinations
+
+import pytest
+from msgspec import UNSET
+from msgspec.structs import replace
+
+from labs.catalog.studio.design import COMPONENTS_MAX, Change, Component, Design, changed, plain
+from labs.studio import library
+from labs.studio.brief_text import BriefError, parse_brief
+from labs.studio.judge import judge
+from labs.studio.ladder import FOLDER
+from labs.studio.problems import problems
+from labs.studio.shop import carry, is_overlap, list_chapters, list_open, make_start, read_solution
+from tests.studio_cases import drawing
+
+pytestmark = pytest.mark.quick
+
+CHAPTERS = list_chapters()
+each_chapter = pytest.mark.parametrize("brief", CHAPTERS, ids=lambda brief: brief.slug)
+
+
+def list_blocking(design, brief):
+    return [one for one in problems(design, brief) if one.blocks]
+
+
+def list_overlaps(design):
+    return [(a.id, b.id) for a, b in combinations(design.boxes, 2) if is_overlap(a, b)]
+
+
+def list_callers(design, part):
+    parts = {one.id: one.part for one in design.boxes}
+    return sorted(wire.source for wire in design.wires if parts[wire.target] == part)
+
+
+def test_each_lesson_has_a_chapter_in_the_library():
+    assert [(one.slug, one.chapter.lesson) for one in CHAPTERS] == [
+        (f"shop-{number}", f"8.{number}") for number in range(11)
+    ]
+    assert library.starter(library.briefs()["shop-3"]) == make_start(CHAPTERS[3])
+    assert library.reference("shop-3") == read_solution("shop-3").design
+    assert list_open(CHAPTERS[0]).parts == ("balancer", "service", "database")
+
+
+@each_chapter
+def test_a_chapter_hides_no_scenario_and_holds_nothing_of_our_solution(brief):
+    solution, told = read_solution(brief.slug), json.dumps(plain(brief), ensure_ascii=False)
+    assert brief.public() == brief and 2 <= len(brief.chapter.hints) <= 3
+    assert not [one for one in (solution.reasons, solution.cost) if one[:40] in told]
+
+
+@each_chapter
+def test_our_designs_are_tidy_and_use_only_what_is_open(brief):
+    solution = read_solution(brief.slug)
+    for design in (solution.design, solution.alternative):
+        assert problems(design, brief) == [] and list_overlaps(design) == []
+        assert all(one.name for one in design.boxes)
+    assert carry(make_start(brief), brief) == make_start(brief)
+    advised = [one.fix_title for one in problems(make_start(brief), brief)]
+    assert advised == ["Connect CDN to Standby shop"] * (brief == CHAPTERS[-1])
+
+
+def test_a_chapters_fields_leave_stored_verdicts_current():
+    assert "chapter" not in plain(library.briefs()["bank"])
+    assert CHAPTERS[0].without_words() == replace(CHAPTERS[0], chapter=UNSET).without_words()
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "said"),
+    [
+        ("trouble: crash", "trouble: fire", "`trouble` is 'fire'"),
+        ("[balancer,", "[balancers,", "'balancers'"),
+        ("service.machines", "service.copies", "'service.copies'"),
+    ],
+)
+def test_a_chapter_that_names_something_unknown_is_refused(right, wrong, said):
+    text = (FOLDER / "chapters" / "shop-0.yaml").read_text(encoding="utf-8")
+    with pytest.raises(BriefError, match=said):
+        parse_brief(text.replace(right, wrong))
+
+
+@pytest.mark.parametrize(
+    ("id", "fields", "said"),
+    [
+        ("shop", {"part": "functions", "settings": {}}, "“Functions”, which is not open"),
+        ("shop", {"zones": ("a", "b")}, "Shop sets “Zones”, which is not open"),
+        ("balancer", {"region": "london"}, "sets “Region”"),
+        ("database", {"settings": {"shards": 2, "replicas": 1}}, "“Shards” and “Replicas”"),
+        ("people", {"settings": {"idempotency_key": "per-operation"}}, "“Idempotency key”"),
+        ("balancer-shop", {"settings": {"attempts": 2}}, "to Shop sets “Attempts”"),
+    ],
+)
+def test_the_judge_names_what_is_not_open_yet(id, fields, said):
+    ours = library.reference("shop-0")
+    boxes, wires = (
+        tuple(replace(one, **fields) for one in group if one.id == id)
+        for group in (ours.boxes, ours.wires)
+    )
+    design = changed(ours, Change(boxes=boxes, wires=wires))
+    verdict = judge(design, CHAPTERS[0])
+    assert (verdict.mark_percent, verdict.days) == (0, ())
+    assert said in verdict.problems[0].text
+    fixed = changed(design, verdict.problems[0].fix)
+    assert not [one for one in problems(fixed, CHAPTERS[0]) if "not open" in one.text]
+    assert list_blocking(design, replace(CHAPTERS[0], chapter=UNSET)) == []
+
+
+def test_a_default_value_and_the_load_of_ones_own_runs_are_never_locked():
+    design = drawing(
+        "people s:service db:database",
+        "people-s s-db",
+        people={"load_percent": 300},
+        db={"shards": 1},
+    )
+    assert problems(design, CHAPTERS[0]) == []
+
+
+@pytest.mark.parametrize(
+    ("boxes", "wires", "title"),
+    [
+        ("lb:balancer", "people-lb lb-s", "Remove the wire that bypasses lb"),
+        ("t:service", "people-t t-db", "Put a load balancer in between"),
+    ],
+)
+def test_two_addresses_are_joined_without_dns_until_that_is_open(boxes, wires, title):
+    design = drawing(f"people s:service db:database {boxes}", f"people-s s-db {wires}")
+    problem = problems(design, CHAPTERS[0])[0]
+    assert problem.fix_title == title
+    assert problems(changed(design, problem.fix), CHAPTERS[0]) == []
+
+
+def test_a_new_provider_is_wired_to_each_service_and_not_to_a_cache_or_workers():
+    design = drawing(
+        "people lb:balancer s:service t:service reviews:cache db:database",
+        "people-lb lb-s lb-t s-reviews t-reviews reviews-db",
+    )
+    carried = carry(design, CHAPTERS[2])
+    assert list_callers(carried, "provider") == ["s", "t"]
+    assert {one.id for one in design.boxes} < {one.id for one in carried.boxes}
+    assert problems(carried, CHAPTERS[2]) == list_overlaps(carried) == []
+    assert carry(carried, CHAPTERS[2]) == carried
+
+
+def test_the_standby_replicates_a_database_of_any_shape():
+    carried = carry(read_solution("shop-9").alternative, CHAPTERS[10])
+    [standby] = [one for one in carried.boxes if one.part == "database" and one.region == "london"]
+    assert (standby["shards"], standby["replicas"]) == (2, 1)
+    assert list_callers(carried, "database") == ["database", "shop", "standby"]
+
+
+def test_a_carried_design_keeps_the_places_that_do_not_overlap():
+    design = library.reference("shop-0")
+    moved = replace(design.boxes[1], x=13, y=-500)
+    design = changed(design, Change(boxes=(moved,)))
+    assert carry(design, CHAPTERS[1]) == design
+
+
+CROWDED = tuple(Component(id=f"s{number}", part="service") for number in range(COMPONENTS_MAX))
+
+
+@pytest.mark.parametrize("number", [0, 2, 4, 10])
+@pytest.mark.parametrize(
+    "design",
+    [
+        Design(),
+        Design(boxes=CROWDED),
+        drawing("people s:service a:database b:database", "people-s s-a s-b b-s"),
+        library.reference("messenger"),
+        library.reference("shop-10"),
+    ],
+    ids=["empty", "crowded", "split", "foreign", "later"],
+)
+def test_whatever_was_drawn_arrives_unblocked_and_without_overlaps(design, number):
+    carried = carry(design, CHAPTERS[number])
+    assert list_blocking(carried, CHAPTERS[number]) == list_overlaps(carried) == []
