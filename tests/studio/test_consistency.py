@@ -127,13 +127,13 @@ def test_a_queue_redelivers_the_jobs_of_a_crashed_worker_however_long_the_timeou
 )
 def test_the_keys_survive_a_failover(database):
     """The first attempts wait for the provider until the replica has taken over."""
-    incidents = (
-        Incident(what="slow", of="pay", times=6, at_s=1, for_s=2),
-        Incident(what="crash", of="database", at_s=3),
-    )
     design = rewire(draw_shop(**database), "lb-shop", timeout_ms=2000)
-    result = play(design, BRIEF, Scenario(name="day", seconds=6, incidents=incidents), 1).result
-    assert "twice" not in result.text and not result.lost_writes
+    slow = (S, "slow", {"node": "pay", "times": 20})
+    played = play_live(design, 6, slow, (2 * S, "crash", {"node": "db.1-1"}))
+    successor = played.simulation.processes["db.1-2"].node
+    log = successor.disk.log
+    assert successor.leads() and set(log.writes) == {"db.1-1", "db.1-2"}
+    assert log.length == len(set(log.effects.recent))
 
 
 def test_a_brief_that_does_not_ask_neither_counts_duplicates_nor_offers_the_settings():
