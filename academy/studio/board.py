@@ -5,6 +5,8 @@ from __future__ import annotations
 import uuid
 from typing import Any
 
+from django.db import transaction
+from django.db.models import Q
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.template.loader import render_to_string
 from django.urls import reverse
@@ -17,15 +19,18 @@ from academy.studio.workspaces import Workspace, in_workspace
 from labs import runs
 from labs.catalog.studio import LAB
 from labs.catalog.studio.board import palette, parameters
-from labs.catalog.studio.brief import Brief
-from labs.catalog.studio.design import Design, plain, read_design
+from labs.catalog.studio.brief import ORDINARY, Brief
+from labs.catalog.studio.design import COMPONENTS_MAX, Design, plain, read_design
 from labs.catalog.studio.prices import quote
+from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.engine.errors import ParameterError
 from labs.models import Run
 from labs.pages.compare import viewable
 from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
 from labs.places import Kind, Place
+from labs.studio.judge import as_judged
+from labs.studio.ladder import Open
 from labs.studio.problems import problems
 
 UNTOUCHED_RUNS_MAX = 5  # of one design, so that pressing "Run" does not fill the quota of runs
@@ -39,6 +44,11 @@ def picture(name: str, drawing: dict[str, Any], brief: Brief) -> dict[str, Any]:
         "design": drawing,
         "palette": palette(brief),
         **review(read_design(drawing), brief),
+        "budget_dollars": brief.budget_dollars,
+        "scenarios": [
+            {"name": one.name, "title": one.title or one.name, "seconds": one.seconds}
+            for one in (ORDINARY_DAY, *brief.public().days)
+        ],
         "read_only": True,
         "urls": {},
     }
@@ -54,6 +64,20 @@ def data(workspace: Workspace) -> dict[str, Any]:
         "read_only": not workspace.can_change,
         "urls": urls,
     }
+
+
+def calm(
+    board: dict[str, Any], opened: Open | None = None, earlier: Open | None = None
+) -> dict[str, Any]:
+    """The same board in its calm mode. It offers only what is `opened`, and marks what was not open
+    `earlier` as new.
+    """
+    offer = {}
+    if opened:
+        offer["open"] = [*opened.parts, *opened.settings]
+    if opened and earlier:
+        offer["new"] = sorted({*offer["open"]} - {*earlier.parts, *earlier.settings})
+    return board | {"calm": True, "palette": board["palette"] | offer}
 
 
 def review(design: Design, brief: Brief) -> dict[str, Any]:
@@ -95,17 +119,27 @@ def save(request: HttpRequest, workspace: Workspace) -> JsonResponse:
 @in_workspace
 @json_view
 def run(request: HttpRequest, workspace: Workspace) -> JsonResponse:
-    """{design, seed}: an ordinary run of the asker's own, with the HTML of its player."""
+    """{design, seed}: a run of the asker's own, with the HTML of its player. With {scenario, turn}
+    it begins with that open scenario, as the judge's run does.
+    """
     design, asked = sent(request)
-    made = runs.create(
-        ensure_user(request),
-        LAB.slug,
-        parameters=parameters(design, workspace.task.brief),
-        seed=asked.get("seed"),
-        place=Place.at(Kind.DESIGN, workspace.design.pk),
-    )
+    brief, user = workspace.task.brief, ensure_user(request)
+    rehearsal = read_rehearsal(asked, brief)
+    with transaction.atomic():
+        made = runs.create(
+            user,
+            LAB.slug,
+            parameters=parameters(as_judged(design) if rehearsal else design, brief),
+            seed=asked.get("seed"),
+            place=Place.at(Kind.DESIGN, workspace.design.pk),
+        )
+        if rehearsal:
+            command: dict[str, Any] = {"at_us": 0, "action": "rehearse", "args": rehearsal}
+            runs.append(user, made.pk, client_id=uuid.uuid4(), revision=0, branch=False, **command)
+            made.refresh_from_db()
+    only_rehearsed = Q(revision=1, commands__at_us=0, commands__action="rehearse")
     untouched = Run.objects.filter(
-        owner=made.owner, place=made.place, revision=0, name="", branches=None
+        Q(revision=0) | only_rehearsed, owner=made.owner, place=made.place, name="", branches=None
     )
     Run.objects.filter(pk__in=untouched.values("pk")[UNTOUCHED_RUNS_MAX:]).delete()
     answer = {
@@ -116,6 +150,17 @@ def run(request: HttpRequest, workspace: Workspace) -> JsonResponse:
         "html": player_html(request, made),
     }
     return JsonResponse(answer, status=201)
+
+
+def read_rehearsal(asked: dict[str, Any], brief: Brief) -> dict[str, int] | None:
+    """The arguments of the action `rehearse`, if a request names a scenario."""
+    if "scenario" not in asked:
+        return None
+    names = [ORDINARY, *(one.name for one in brief.public().days)]
+    if asked["scenario"] not in names:
+        raise runs.RunRequestRefused("bad_args", "The brief has no such open scenario.")
+    turn = runs.whole_number("turn", asked.get("turn", 0), 0, COMPONENTS_MAX - 1)
+    return {"day": names.index(asked["scenario"]), "turn": turn + 1}
 
 
 @require_safe

@@ -18,7 +18,7 @@ from labs.studio.problems import problems
 
 __all__ = ["carry", "list_chapters", "list_open", "make_start", "read_solution"]
 
-BOX_WIDTH, BOX_HEIGHT = 180, 80  # as the board draws a component
+BOX_WIDTH, BOX_HEIGHT = 160, 96  # as the board draws a component
 REPAIRS_MAX = 30
 ONE_MACHINE = Design(
     boxes=(

@@ -92,7 +92,7 @@ export class LabRun extends HTMLElement {
     this.listen(signal);
     const needed = this.dataset.figure
       ? [this.figureView, this.figure.module].filter(Boolean)
-      : ["workbench", this.lab.topology.picture].filter(Boolean);
+      : [this.dataset.view ?? "workbench", this.lab.topology.picture].filter(Boolean);
     if (this.figure?.module) this.loadPicture();
     whenAdded(needed, (View) => {
       if (signal.aborted) return;

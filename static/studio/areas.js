@@ -1,22 +1,17 @@
-// Regions and zones as rectangles around their boxes. An area never covers a box from elsewhere:
+// Regions as rectangles around their boxes. An area never covers a box from elsewhere:
 // a region whose boxes stand among others has several areas. Pure.
 import { around, grown, overlaps, rectOf } from "./geometry.js";
-import { regionOf, zonesOf } from "./parts.js";
+import { regionOf } from "./parts.js";
 
-/** [{kind, title, rect, boxes}], regions first. */
+/** [{title, rect, boxes}] */
 export function areasOf(palette, boxes) {
   const regions = grouped(boxes, (box) => regionOf(palette, box));
-  const zones = regions.flatMap((region) => grouped(region.boxes, (box) => zonesOf(palette, box)));
-  return [
-    ...regions.map((area) => ({ ...area, kind: "region", rect: grown(area.rect, 22, 52) })),
-    ...zones.map((area) => ({ ...area, kind: "zone", rect: grown(area.rect, 10, 24) })),
-  ];
+  return regions.map((area) => ({ ...area, rect: grown(area.rect, 18, 40) }));
 }
 
 /** The name of the region that is drawn at a point, if any. */
 export function regionAt(areas, point) {
-  return areas.find(({ kind, rect }) => kind === "region" && overlaps(rect, point))?.boxes[0]
-    .region;
+  return areas.find(({ rect }) => overlaps(rect, point))?.boxes[0].region;
 }
 
 function grouped(boxes, titleOf) {

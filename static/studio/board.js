@@ -1,15 +1,17 @@
 // The board: tools, palette, drawing, sheet and footer around one editor. See docs/internals/board.md.
 import { declareNodeNames, el, setText } from "../player/dom.js";
 import { commandButton, updateButtons } from "./buttons.js";
+import { CalmViewport } from "./calm_viewport.js";
 import { Dock } from "./dock.js";
 import { difference, nameOf } from "./edits.js";
-import { Bill, Problems, Rehearsal } from "./footer.js";
+import { Bill, Budget, Problems, Rehearsal } from "./footer.js";
 import { handleKey, helpDialog } from "./keys.js";
 import { Outline } from "./outline.js";
 import { mayAsk } from "./parts.js";
 import { Pointers } from "./pointers.js";
 import { costsOf } from "./readings.js";
 import { Sheet } from "./sheet.js";
+import { Stage } from "./stage.js";
 import { Viewport } from "./viewport.js";
 
 const TOOLS = ["undo", "redo", "several", "paste", "snap", "tidy", "picture", "help"];
@@ -18,19 +20,23 @@ const REFUSAL_MS = 8000;
 export class Board {
   /**
    * `page`: what the page around it offers, all optional: {name, fix(problem), toggleRun(),
-   * whatIf(id)}. With `page.bare`, the board has no tools, and with `page.coached` no hints.
+   * whatIf(id)}. With `page.bare`, the board has no tools, and with `page.coached` no hints. With
+   * `page.calm` it lays itself out, and shows its bill against `page.budget_dollars`.
    */
   constructor(editor, page = {}) {
     Object.assign(this, { editor, page, problems: [], run: null, readings: null });
     this.element = el("div", { class: "board ui", onkeydown: (event) => handleKey(event, this) });
     this.element.classList.toggle("read-only", editor.readOnly);
     this.element.classList.toggle("bare", Boolean(page.bare));
-    this.viewport = new Viewport(editor, () => this.cameraMoved());
+    this.element.classList.toggle("calm", Boolean(page.calm));
+    this.viewport = new (page.calm ? CalmViewport : Viewport)(editor, () => this.cameraMoved());
     this.pointers = new Pointers(this);
     this.dock = new Dock(this);
     this.sheet = new Sheet(this);
     this.rehearsal = new Rehearsal(this);
-    this.bill = new Bill(this);
+    this.bill = page.calm ? new Budget(this) : new Bill(this);
+    this.stage = page.calm ? new Stage(this) : null;
+    this.harm = el("p", { class: "board-harm" });
     this.problemList = new Problems(this);
     this.outline = new Outline(this);
     this.help = helpDialog(this);
@@ -54,6 +60,7 @@ export class Board {
       "aria-atomic": "true",
     });
     this.corner = el("div", { class: "board-zoom" }, tool("zoomOut"), this.zoom, tool("zoomIn"));
+    if (this.page.calm) return this.buildCalm();
     this.element.append(
       this.bar,
       this.dock.element,
@@ -65,6 +72,7 @@ export class Board {
         this.corner,
         this.note,
       ),
+      this.harm,
       this.rehearsal.element,
       this.problemList.element,
       this.bill.element,
@@ -72,6 +80,35 @@ export class Board {
       this.voice,
       this.help,
     );
+  }
+
+  /** The head stays at the top of the window and the foot at its bottom, however tall the drawing. */
+  buildCalm() {
+    this.bar.prepend(this.dock.element);
+    this.head = el("div", { class: "board-head" }, this.stage.element, this.bar);
+    const { sheet, problemList, bill } = this;
+    this.foot = el(
+      "div",
+      { class: "board-foot" },
+      this.note,
+      sheet.element,
+      problemList.element,
+      bill.element,
+    );
+    this.element.append(
+      this.head,
+      el("div", { class: "board-main" }, this.viewport.element),
+      this.foot,
+      this.outline.element,
+      this.voice,
+      this.help,
+    );
+    if (this.isStill) this.viewport.element.ariaLabel = `Drawing: ${this.page.name}`;
+  }
+
+  /** Whether it is only a picture. */
+  get isStill() {
+    return Boolean(this.page.calm && this.page.bare);
   }
 
   // Drawing
@@ -100,7 +137,10 @@ export class Board {
     const lit = this.editor.source ? this.targets() : this.followed;
     const { readings, previewed } = this;
     const costs = costsOf(this);
-    this.viewport.scene.draw({ design, selection, problems, readings, costs, lit, ...previewed });
+    const customers = readings?.customers ?? this.stage?.customers;
+    const drawn = { design, selection, problems, readings, customers, costs, lit };
+    this.viewport.scene.draw({ ...drawn, ...previewed });
+    setText(this.harm, readings?.harm ?? "");
     this.outline.update();
   }
 
@@ -118,6 +158,10 @@ export class Board {
     if (!this.isDraft && this.page.fix)
       return "This is the drawing of this moment. If you change it, it becomes your draft.";
     if (readOnly || this.page.coached) return "";
+    if (this.page.calm)
+      return this.editor.selection.length || this.stage.isPlaying
+        ? ""
+        : "Select a component or a wire to change it, or add a part from the top.";
     if (this.viewport.roomier)
       return "Tap a component for its settings. “Tidy” makes the drawing larger.";
     if (design.wires.length) return "";
@@ -147,6 +191,7 @@ export class Board {
   }
 
   cameraMoved() {
+    if (!this.zoom) return;
     const percent = `${Math.round(this.viewport.camera.zoom * 100)} %`;
     setText(this.zoom, percent);
     this.zoom.ariaLabel = `${percent}. Show the whole drawing`;
@@ -169,6 +214,13 @@ export class Board {
   reveal(items) {
     const ids = items.flatMap(({ id, source, target }) => [id, source, target]);
     const boxes = this.viewport.design.boxes.filter(({ id }) => ids.includes(id));
+    if (this.page.calm) {
+      this.element.style.setProperty(
+        "--head",
+        `${this.head.offsetHeight || this.bar.offsetHeight}px`,
+      );
+      this.element.style.setProperty("--foot", `${this.foot.offsetHeight}px`);
+    }
     this.viewport.reveal(boxes, this.sheet.covered_px);
   }
 

@@ -11,7 +11,7 @@ export function narrowPalette(palette, { parts, fields }) {
   const settings = [...palette.parts, palette.wire].flatMap((one) => listNames(one.settings));
   const folded = {
     parts: listNames(palette.parts).filter((name) => !parts.includes(name)),
-    settings: ["name", "region", "zones", "target", ...settings].filter(
+    settings: ["name", "region", "zones", "target", "type", ...settings].filter(
       (name) => !fields.includes(name),
     ),
   };

@@ -5,12 +5,17 @@
 import { summarise } from "./description.js";
 import { download } from "./export.js";
 import { GRID, neighbour } from "./geometry.js";
-import { partOf } from "./parts.js";
+import { isOpen, partOf } from "./parts.js";
 
 const ZOOM_STEP = 1.25;
 const PAN_PX = 80;
 
-const hasSelection = ({ editor }) => editor.selection.length > 0;
+// what a calm board does not offer could not be added again
+const isRemovable = ({ editor: { selected, palette }, page }) =>
+  selected.length > 0 &&
+  selected.every(
+    ({ part }) => !part || (isOpen(palette, part) && !(page.calm && part === "people")),
+  );
 const hasBoxes = ({ editor }) => editor.selected.some(({ part }) => part);
 
 /** A command that calls the editor's method of this name. */
@@ -94,7 +99,7 @@ export const COMMANDS = {
     run: ({ problemList }) => problemList.list.querySelector("button:last-child")?.focus(),
   },
   several: toggle("several", "Select several", ["V"]),
-  remove: edit("remove", "Delete", ["Delete", "Backspace"], hasSelection),
+  remove: edit("remove", "Delete", ["Delete", "Backspace"], isRemovable),
   copy: edit("copy", "Copy", ["Ctrl C"], hasBoxes),
   cut: edit("cut", "Cut", ["Ctrl X"], hasBoxes),
   paste: making("paste", "Paste", ["Ctrl V"]),
@@ -140,8 +145,13 @@ export const COMMANDS = {
   close: { words: "Close", keys: ["Escape"], run: (board) => board.escape() },
 };
 
-export function isOffered(command, { editor }) {
-  return !(command.edits && editor.readOnly);
+// A calm board places its boxes itself, and has no clipboard and no workbench.
+const CALM = "go next wire open add connect describe problems remove undo redo help close"
+  .split(" ")
+  .map((name) => COMMANDS[name]);
+
+export function isOffered(command, { editor, page }) {
+  return !(command.edits && editor.readOnly) && (!page.calm || CALM.includes(command));
 }
 
 export function isPossible(command, board) {

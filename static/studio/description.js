@@ -1,18 +1,21 @@
 // The drawing and its readings in words, for readers who do not see the board. Pure.
 import { say } from "../player/text/values.js";
+import { describeCustomers } from "./customers.js";
 import { find, nameOf } from "./edits.js";
 import { counted, partOf, regionOf, summaryOf, zonesOf } from "./parts.js";
 import { figure, HOT_PERCENT, loadOf, troublesOf } from "./readings.js";
 
 const ONSET_US = 1_000_000; // a symptom must last this long to be announced
 const RECOVERY_US = 3_000_000; // and it must be gone this long to be over
+const CAUSES_MAX = 2;
 
 /** The phrases have no numbers, so they stay the same while the trouble lasts. */
 function listSymptoms(reading) {
   if (!reading) return [];
-  const { machines, down, slower, busy_percent, failed_per_s } = reading;
+  const { machines, down, cutOff, slower, busy_percent, failed_per_s } = reading;
   return [
     down && (down === machines.length ? "down" : "partly down"),
+    cutOff && "cut off",
     slower > 1 && "slowed down",
     busy_percent >= HOT_PERCENT && "under heavy load",
     failed_per_s && "requests fail",
@@ -27,7 +30,35 @@ export function summarise(design, readings) {
     const symptoms = listSymptoms(readings.boxes.get(box.id));
     return symptoms.length ? `${nameOf(box)}: ${symptoms.join(", ")}.` : [];
   });
-  return `${size} ${troubles.join(" ") || "No component is in trouble."}`;
+  return [size, troubles.join(" ") || "No component is in trouble.", readings.harm ?? ""]
+    .join(" ")
+    .trim();
+}
+
+/** What is happening at this moment, for a reader who watches: the causes, and then any harm. */
+export function narrate(design, { boxes, customers, harm }) {
+  const causes = sortByPath(design).flatMap(
+    (box) => (boxes.has(box.id) && describeCause(nameOf(box), boxes.get(box.id))) || [],
+  );
+  const sentences = [...causes.slice(0, CAUSES_MAX), harm].filter(Boolean);
+  if (sentences.length) return sentences.join(" ");
+  if (customers.failed) return "Customers are getting errors.";
+  if (customers.waiting) return "Customers are waiting.";
+  return customers.served ? "Every customer is being served." : "The first customers arrive.";
+}
+
+function describeCause(name, { machines, down, cutOff, flooded, slower, busy_percent, queue }) {
+  const some = (count, state) =>
+    count === machines.length
+      ? `${name} is ${state}.`
+      : `${name} has ${count} of ${machines.length} machines ${state}.`;
+  if (flooded) return "Bots are flooding the site.";
+  if (down) return some(down, "down");
+  if (cutOff) return some(cutOff, "cut off");
+  if (slower > 1) return `${name} takes ${slower} times as long as usual.`;
+  return (
+    busy_percent >= HOT_PERCENT && queue > 2 && `${name} has ${figure(queue)} requests waiting.`
+  );
 }
 
 export function describeConnections(design, { id }) {
@@ -45,7 +76,8 @@ export function describeConnections(design, { id }) {
 }
 
 /** The first phrase is the component's name. */
-export function describeBox(palette, { box, connections, reading, dollars, dearest, problem }) {
+export function describeBox(palette, content) {
+  const { box, connections, reading, customers, harm, dollars, dearest, problem } = content;
   const part = partOf(palette, box);
   return [
     ...new Set([nameOf(box), part.title]),
@@ -53,6 +85,8 @@ export function describeBox(palette, { box, connections, reading, dollars, deare
     zonesOf(palette, box),
     ...summaryOf(palette, box),
     ...(reading ? loadOf(reading, part) : []),
+    customers && describeCustomers(customers),
+    harm,
     dollars && `$${figure(dollars)} a month`,
     dearest,
     ...(reading ? troublesOf(reading) : []),
@@ -93,6 +127,10 @@ export class SymptomWatch {
       const news = this.track(box.id, listSymptoms(readings.boxes.get(box.id)), t_us);
       return news ? `${nameOf(box)}: ${news}.` : [];
     });
+    // a count that grows is announced once
+    const harm = readings.harm?.replace(/[\d,]+ /g, "");
+    if (harm && harm !== this.harm) sentences.push(readings.harm);
+    this.harm = harm;
     return sentences.join(" ");
   }
 

@@ -2,11 +2,17 @@
 import { el } from "../player/dom.js";
 import { placing } from "./gestures.js";
 import { icon } from "./icons.js";
+import { isNew, isOpen } from "./parts.js";
 
 export class Dock {
   constructor(board) {
-    const { parts, folded } = board.editor.palette;
-    const buttons = parts.map((part) => partButton(board, part));
+    const { palette } = board.editor;
+    const { folded } = palette;
+    const isOffered = ({ name }) =>
+      isOpen(palette, name) && !(board.page.calm && name === "people");
+    // what is new comes first, so that a phone shows it without scrolling
+    const parts = palette.parts.toSorted((a, b) => isNew(palette, b.name) - isNew(palette, a.name));
+    const buttons = parts.filter(isOffered).map((part) => partButton(board, part));
     const later = buttons.filter((one) => folded?.parts.includes(one.dataset.part));
     for (const one of later) one.hidden = true;
     if (later.length) buttons.push(makeMoreButton(later));
@@ -32,7 +38,7 @@ export class Dock {
   }
 
   focus() {
-    this.buttons[0].focus();
+    this.buttons[0]?.focus();
   }
 
   pressed(event) {
@@ -71,6 +77,8 @@ function partButton(board, part) {
     type: "button",
     title: `${part.help} ${part.price}`,
     "aria-label": `Add ${part.title}`,
+    "aria-description": isNew(editor.palette, part.name) && "New in this chapter",
+    "data-new": isNew(editor.palette, part.name),
     "data-part": part.name,
     "data-group": part.group,
     onpointerdown: (event) => pointers.begin(event, placing(board, part)),

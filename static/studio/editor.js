@@ -8,10 +8,10 @@ import * as edits from "./edits.js";
 import { clearOf, middle, PITCH, rectOf, snapped } from "./geometry.js";
 import { begun, recorded, redone, undone } from "./history.js";
 import { tidied } from "./layout.js";
-import { counted, firstSettings, mayAsk, regionOf, titleOf } from "./parts.js";
+import { counted, firstSettings, partOf, regionOf, titleOf } from "./parts.js";
+import { findPlace } from "./placement.js";
 import { store, stored } from "./storage.js";
 
-const PROXIES = ["balancer", "gateway"];
 const CLIPBOARD = "studio clipboard";
 
 export class Editor extends EventTarget {
@@ -110,51 +110,39 @@ export class Editor extends EventTarget {
   // Edits
 
   /**
-   * Adds a box behind the selected box, or into the selected wire, if such wires can work.
-   * Otherwise it stands alone near `place`. Requests go along `axis`.
+   * Adds a box where it belongs next to `item` (see placement.js), or else alone near `place`.
+   * Requests go along `axis`.
    */
-  add(part, place, axis) {
-    const { design, single } = this;
-    const entry = this.findEntry(part);
-    const caller = this.findCaller(part);
-    if (entry) this.insert(part, entry);
-    else if (caller) {
-      const behind = { ...caller, [axis]: caller[axis] + PITCH[axis] };
-      const free = axis === "x" ? clearOf([behind], design.boxes, "y")[0] : this.findRoom(behind);
-      const [next, id] = this.withPart(design, part, free, caller);
-      const words = `Added ${part.title} behind ${edits.nameOf(caller)}.`;
-      this.commit(edits.withWire(next, caller.id, id), words, { selection: [id] });
-    } else if (this.fitsInto(single, part)) this.insert(part, single);
+  add(part, place, axis, item = this.single) {
+    const { design, palette } = this;
+    const { wire, caller, withWorkers } = findPlace(palette, design, part, item);
+    if (wire)
+      this.insert(wire, part, ...(withWorkers ? [partOf(palette, { part: "workers" })] : []));
+    else if (palette.open && part.name === "queue")
+      this.emit(
+        "refused",
+        "First select the wire whose calls can wait, or the component at its end.",
+      );
+    else if (caller) this.append(caller, part, axis);
     else this.drop(part, clearOf([place], design.boxes)[0]);
   }
 
-  /** The selected box if it can call the part, or else the only service that calls that box. */
-  findCaller(part) {
-    const { design, single, palette } = this;
-    if (!single?.part) return undefined;
-    const callers = design.wires
-      .filter(({ target }) => target === single.id)
-      .map(({ source }) => this.find(source));
-    const services = callers.filter((box) => box?.part === "service");
-    const candidates = services.length === 1 ? [single, ...services] : [single];
-    return candidates.find((box) => mayAsk(palette, box, { part: part.name }));
+  append(caller, part, axis) {
+    const { design } = this;
+    const behind = { ...caller, [axis]: caller[axis] + PITCH[axis] };
+    const free = axis === "x" ? clearOf([behind], design.boxes, "y")[0] : this.findRoom(behind);
+    const [added, id] = this.withPart(design, part, free, caller);
+    // behind another database it is a replica, which needs as many shards
+    const { shards } = caller.settings;
+    const next = shards ? edits.updated(added, [id], () => ({ settings: { shards } })) : added;
+    const words = `Added ${part.title} behind ${edits.nameOf(caller)}.`;
+    this.commit(edits.withWire(next, caller.id, id), words, { selection: [id] });
   }
 
-  /**
-   * Clients call only one address, so a balancer or a rate limiter belongs in their wire, whichever
-   * of its ends is selected. The first one goes there without a selection too.
-   */
-  findEntry(part) {
-    const { design, single } = this;
-    if (!PROXIES.includes(part.name)) return undefined;
-    const isFirst = !single && !design.boxes.some((box) => PROXIES.includes(box.part));
-    const isEntry = ({ source, target }) =>
-      this.find(source)?.part === "people" &&
-      this.find(target)?.part !== "objects" &&
-      (isFirst ||
-        source === single?.id ||
-        (target === single?.id && !PROXIES.includes(single.part)));
-    return design.wires.find((wire) => isEntry(wire) && this.fitsInto(wire, part));
+  changeType(box, name) {
+    const [from, to] = [partOf(this.palette, box), partOf(this.palette, { part: name })];
+    const words = `${edits.nameOf(box)} now has the type ${to.title}.`;
+    this.commit(edits.withType(this.design, box, from, to), words);
   }
 
   /** On a narrow board, a row grows to both sides of its caller. */
@@ -169,18 +157,22 @@ export class Editor extends EventTarget {
     this.commit(next, `Added ${part.title}.`, { selection: [id] });
   }
 
-  fitsInto(wire, part) {
-    const [source, target] = [this.find(wire?.source), this.find(wire?.target)];
-    if (!source || !target) return false;
-    return mayAsk(this.palette, source, { part: part.name }) && part.asks.includes(target.part);
-  }
-
-  insert(part, wire) {
-    const [source, target] = [this.find(wire.source), this.find(wire.target)];
-    const roomy = edits.withRoomAt(this.design, target, target.x > source.x ? "x" : "y");
-    const [next, id] = this.withPart(roomy, part, target, source, target);
-    const words = `Added ${part.title} into the wire from ${titleOf(this.design, wire)}.`;
-    this.commit(edits.through(next, wire, id), words, { selection: [id] });
+  /** Leads a wire through new boxes, and selects the first. */
+  insert(wire, ...parts) {
+    const source = this.find(wire.source);
+    const ids = [];
+    let [next, rest] = [this.design, wire];
+    for (const part of parts) {
+      const target = edits.find(next, wire.target);
+      const roomy = edits.withRoomAt(next, target, target.x > source.x ? "x" : "y");
+      const [added, id] = this.withPart(roomy, part, target, source, target);
+      next = edits.through(added, rest, id);
+      rest = next.wires.at(-1);
+      ids.push(id);
+    }
+    const titles = parts.map(({ title }) => title).join(" and ");
+    const words = `Added ${titles} into the wire from ${titleOf(this.design, wire)}.`;
+    this.commit(next, words, { selection: ids.slice(0, 1) });
   }
 
   /** [the design, the id of its new box]. It is in the region of a neighbour, or of its place. */

@@ -116,6 +116,20 @@ export function withSetting(design, ids, setting, value) {
   }));
 }
 
+/** The box as another type, with its wires, the settings that still apply, and its own name. */
+export function withType(design, box, from, to) {
+  const applies = ([name, value]) => {
+    const setting = to.settings.find((one) => one.name === name);
+    return setting && (setting.type !== "int" || (setting.min <= value && value <= setting.max));
+  };
+  const others = design.boxes.filter(({ id }) => id !== box.id).map(nameOf);
+  return updated(design, [box.id], () => ({
+    part: to.name,
+    name: box.name === from.title ? unused(to.title, others, " ", NAME_MAX - 3) : box.name,
+    settings: Object.fromEntries(Object.entries(box.settings).filter(applies)),
+  }));
+}
+
 /** These boxes and the wires between them. */
 export function excerpt({ boxes, wires }, ids) {
   return {

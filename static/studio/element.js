@@ -10,11 +10,12 @@ import { Draft } from "./draft.js";
 import { Editor } from "./editor.js";
 import { fixed } from "./edits.js";
 import "./picture.js";
+import "./scenario_view.js";
 
 export class StudioBoard extends HTMLElement {
   connectedCallback() {
     this.data ??= JSON.parse(this.querySelector("script").textContent);
-    const { id, name, design, palette, problems, urls, read_only } = this.data;
+    const { id, name, design, palette, problems, urls, read_only, calm } = this.data;
     this.closing = new AbortController();
     this.send = sender(this.dataset.csrf);
     this.memory = new TabStorage(`studio board ${id}`);
@@ -25,6 +26,8 @@ export class StudioBoard extends HTMLElement {
       name,
       bare: this.hasAttribute("data-bare"),
       fix: this.draft && this.attempt(this.fix),
+      calm: Boolean(calm),
+      budget_dollars: this.data.budget_dollars,
       toggleRun: urls.run && this.attempt(() => (this.player ? this.stop() : this.run())),
       whatIf: urls.run && this.attempt(this.whatIf),
     });
@@ -32,14 +35,18 @@ export class StudioBoard extends HTMLElement {
     this.board.prices = this.data.prices;
     this.replaceChildren(this.board.element);
     if (this.draft) this.keepDraft();
-    if (urls.run) this.offerRun();
-    if (!this.board.page.bare) this.offerSkip();
+    if (urls.run && !calm) this.offerRun();
+    if (!this.board.page.bare && !calm) this.offerSkip();
     this.board.update();
   }
 
   disconnectedCallback() {
     this.closing.abort();
     this.board.close();
+  }
+
+  fire(type, detail) {
+    this.dispatchEvent(new CustomEvent(type, { bubbles: true, detail }));
   }
 
   /** Makes a task that runs alone, and whose failure is told on the board. */
@@ -67,7 +74,7 @@ export class StudioBoard extends HTMLElement {
 
   /** The judge's verdict on the draft as it is saved, or null. */
   showVerdict(verdict) {
-    this.board.judged = verdict && { verdict, design: this.draft.base };
+    this.board.judged = verdict && { verdict, design: this.draft?.base ?? this.design };
     this.board.update();
   }
 
@@ -92,12 +99,14 @@ export class StudioBoard extends HTMLElement {
     const failure = el("p", { class: "board-failure", role: "alert" });
     board.corner.append(status);
     board.bar.after(failure);
-    editor.addEventListener("edited", () => draft.set(editor.draft));
-    draft.addEventListener("replaced", () => editor.adopt(draft.design));
-    draft.addEventListener("saved", () => {
-      const detail = { revision: draft.revision };
-      this.dispatchEvent(new CustomEvent("design-saved", { bubbles: true, detail }));
+    editor.addEventListener("edited", () => {
+      draft.set(editor.draft);
+      board.stage?.finish();
+      board.stage?.clear();
+      this.fire("design-edited");
     });
+    draft.addEventListener("replaced", () => editor.adopt(draft.design));
+    draft.addEventListener("saved", () => this.fire("design-saved", { revision: draft.revision }));
     draft.addEventListener("status", () => {
       setText(status, draft.unsaved ? (draft.failure ? "Not saved" : "Saving…") : "Saved");
       setText(failure, draft.unsaved ? draft.failure : "");
@@ -118,6 +127,47 @@ export class StudioBoard extends HTMLElement {
     this.editor.commit(fixed(this.editor.draft, fix), `Done: ${fix_title}.`);
     this.board.viewport.focus();
     this.board.reveal([...fix.boxes, ...fix.wires]);
+  }
+
+  // A scenario on a calm board
+
+  /** Plays an open scenario, or "ordinary", on the draft. Resolves to its outcome (stage.js). */
+  async play(name, { seed, turn } = {}) {
+    const { board } = this;
+    const scenario = this.data.scenarios.find((one) => one.name === name);
+    if (!scenario) throw new Error("The brief has no such open scenario.");
+    board.stage.finish();
+    this.playing?.abort();
+    const playing = new AbortController();
+    this.playing = playing;
+    const ended = board.stage.begin(scenario);
+    board.deselect();
+    this.scrollIntoView({ block: this.offsetHeight > innerHeight ? "start" : "nearest" });
+    this.fire("play-started", { scenario: name });
+    let failure;
+    this.startScenario({ scenario: name, seed, turn }, playing.signal).catch((error) => {
+      if (playing.signal.aborted) return;
+      failure = error;
+      board.refuse(error.message);
+      board.stage.finish();
+    });
+    const outcome = await ended;
+    playing.abort();
+    board.update();
+    this.fire("play-ended", outcome);
+    if (failure) throw failure;
+    return outcome;
+  }
+
+  /** The player lies unseen over the drawing, because it plays only while it is in sight. */
+  async startScenario(asked, signal) {
+    const { html } = await this.send(this.data.urls.run, { design: this.design, ...asked });
+    if (signal.aborted) return;
+    const player = playerIn(html);
+    player.dataset.view = "scenario";
+    new TabStorage(player.dataset.place).forget();
+    this.board.viewport.element.after(player);
+    signal.addEventListener("abort", () => player.remove());
   }
 
   // The run
@@ -158,6 +208,7 @@ export class StudioBoard extends HTMLElement {
   }
 
   stop() {
+    if (this.board.stage) return this.board.stage.finish();
     this.memory.forget();
     this.player.leaveWhole();
     this.show(null, [this.board.element]);

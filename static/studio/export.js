@@ -4,9 +4,10 @@ import { costsOf } from "./readings.js";
 import { Scene } from "./scene.js";
 import { extentOf } from "./viewport.js";
 
-const PAINT = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray"];
+const PAINT = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "opacity"];
 const STYLES = {
   rect: PAINT,
+  circle: PAINT,
   path: [...PAINT, "stroke-linecap", "stroke-linejoin"],
   text: ["fill", "font-family", "font-size", "font-weight", "text-anchor"],
 };
@@ -22,7 +23,12 @@ export function download(board) {
 
 function pictureOf({ editor, readings, element }, title) {
   const scene = new Scene(editor.palette);
-  scene.draw({ design: editor.design, readings, costs: costsOf({ readings }) });
+  scene.draw({
+    design: editor.design,
+    readings,
+    customers: readings?.customers,
+    costs: costsOf({ readings }),
+  });
   element.append(scene.element);
   const unseen = ".reach, .halo, .box-port, .box-far, [display=none], text:empty";
   for (const node of scene.element.querySelectorAll(unseen)) node.remove();

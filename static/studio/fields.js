@@ -2,7 +2,11 @@
 // Each field is {element, update()}.
 import { el } from "../player/dom.js";
 import { NAME_MAX, nameOf, updated, withSetting } from "./edits.js";
-import { inWords, regionOf, settingIn, settingsOf, zonesOf } from "./parts.js";
+import { icon } from "./icons.js";
+import { inWords, isNew, isOpen, regionOf, settingIn, settingsOf, zonesOf } from "./parts.js";
+import { listTypes } from "./placement.js";
+
+const COUNT_MAX = 16;
 
 let lastId = 0;
 
@@ -21,14 +25,39 @@ export function fieldsOf(editor) {
     zones: zoned.length && zonesField(editor, binding(editor, zoned, "zones")),
     target: single?.target && targetField(editor, single),
     ...Object.fromEntries(settings.map((one) => [one.name, settingField(editor, one)])),
+    type: single?.part && typeField(editor, single),
   };
   const isFolded = (name) =>
     palette.folded?.settings.includes(name) && !selected.some((item) => name in item.settings);
-  const names = Object.keys(fields).filter((name) => fields[name]);
-  for (const name of names) fields[name].element.dataset.field = name;
+  const keyOf = (name) => `${selected[0].part ?? "wire"}.${name}`;
+  const isOffered = (name) => fields[name] && (name === "type" || isOpen(palette, keyOf(name)));
+  const names = Object.keys(fields).filter(isOffered);
+  for (const name of names) {
+    fields[name].element.dataset.field = name;
+    if (isNew(palette, keyOf(name))) markAsNew(fields[name].element);
+  }
   const shown = names.filter((name) => !isFolded(name)).map((name) => fields[name]);
   const folded = names.filter(isFolded).map((name) => fields[name]);
   return folded.length ? [...shown, foldFields(folded)] : shown;
+}
+
+/** The mark stands outside the label, which keeps the field's name. */
+function markAsNew(element) {
+  element.firstChild.after(el("span", { class: "board-new" }, "New"));
+}
+
+function typeField(editor, { id }) {
+  const { palette, design } = editor;
+  const box = editor.find(id);
+  const isOffered = ({ name }) => name === box.part || isOpen(palette, name);
+  const types = listTypes(palette, design, box).filter(isOffered);
+  if (types.length < 2) return null;
+  const options = types.map(({ name, title }) => [name, title]);
+  const values = () => [editor.find(id)?.part];
+  const set = (name) => editor.changeType(editor.find(id), name);
+  const made = field({ label: "Type", type: "choice", options }, { values, set });
+  if (types.some(({ name }) => name !== box.part && isNew(palette, name))) markAsNew(made.element);
+  return made;
 }
 
 function foldFields(fields) {
@@ -119,8 +148,24 @@ function field(spec, { values, set, refuse }) {
     update();
     return refuse(`“${spec.label}” takes a whole number from ${spec.min} to ${spec.max}.`);
   });
+  const isCount = spec.type === "int" && spec.max <= COUNT_MAX;
+  const control = isCount ? addSteppers(input) : input;
   const label = el("label", { for: input.id }, spec.label, spec.unit ? `, ${spec.unit}` : null);
-  return { element: el("div", { class: "board-field" }, label, input, help), update };
+  return { element: el("div", { class: "board-field" }, label, control, help), update };
+}
+
+/** A small count is changed by a tap, without a keyboard that would cover the drawing. */
+function addSteppers(input) {
+  const stepper = (name, words, step) => {
+    const onclick = () => {
+      input.stepUp(step);
+      input.dispatchEvent(new Event("change"));
+    };
+    const attributes = { type: "button", tabindex: -1, title: words };
+    return el("button", { ...attributes, onclick }, icon(name));
+  };
+  const [fewer, more] = [stepper("zoomOut", "One fewer", -1), stepper("zoomIn", "One more", 1)];
+  return el("div", { class: "board-stepper" }, fewer, input, more);
 }
 
 function zonesField(editor, { values, change }) {

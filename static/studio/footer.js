@@ -16,7 +16,8 @@ export class Rehearsal {
   }
 
   update() {
-    const { readings, editor } = this.board;
+    const { readings, editor, page } = this.board;
+    if (page.calm) return;
     if (readings) Object.assign(this, { told: readings.people, design: editor.design });
     const { rehearsal, rehearsal_text } = this.told ?? {};
     const stays = () => rehearsal !== "under way" && !difference(this.design, editor.design);
@@ -61,11 +62,41 @@ export class Bill {
   }
 }
 
+/** The bill of a calm board, against the budget: the judge's if it is current, or else the rent. */
+export class Budget {
+  constructor(board) {
+    this.board = board;
+    [this.total, this.meaning] = [el("b", {}), el("span", {})];
+    this.bar = el("i", {});
+    const gauge = el("div", { "aria-hidden": "true" }, this.bar);
+    const words = el("p", {}, this.total, " ", this.meaning);
+    this.element = el("div", { class: "board-budget" }, words, gauge);
+  }
+
+  update() {
+    const { verdict, page } = this.board;
+    const dollars = verdict?.cost_dollars ?? sumRent(this.board);
+    const budget = page.budget_dollars;
+    const over = dollars > budget ? `That is $${figure(dollars - budget)} too much.` : "";
+    const rest = verdict ? "This includes traffic and storage." : "Traffic and storage cost extra.";
+    setText(
+      this.total,
+      `${verdict ? "Bill" : "Rent"}: $${figure(dollars)} of $${figure(budget)} a month.`,
+    );
+    setText(this.meaning, over || rest);
+    this.bar.style.width = `${Math.min(100, (100 * dollars) / budget)}%`;
+    this.element.classList.toggle("over", Boolean(over));
+  }
+}
+
+function sumRent({ prices, editor }) {
+  return sum(editor.design.boxes.map(({ id }) => prices?.[id]?.rent ?? 0));
+}
+
 function rentOf({ prices, verdict, editor }) {
   if (verdict || !prices) return {};
-  const rent = sum(editor.design.boxes.map(({ id }) => prices[id]?.rent ?? 0));
   return {
-    total: `The fixed cost is $${figure(rent)} a month.`,
+    total: `The fixed cost is $${figure(sumRent({ prices, editor }))} a month.`,
     meaning: "Requests, bytes and storage cost extra. Select a component to see its prices.",
   };
 }

@@ -1,9 +1,11 @@
 // What a press on the board can become. A gesture has `move(event)`, `drop(event)` after it has
 // moved, and `tap()` if it has not. Only `drop` and `tap` edit, so any gesture can be given up.
 import { areasOf, regionAt } from "./areas.js";
-import { moved, updated } from "./edits.js";
-import { around, curve, middle, overlaps, pathOf, rectOf } from "./geometry.js";
+import { find, moved, updated } from "./edits.js";
+import { around, middle, overlaps, rectOf } from "./geometry.js";
 import { regionOf } from "./parts.js";
+import { findPlaceOnWire } from "./placement.js";
+import { findRoute, pathOf } from "./routes.js";
 
 /** The gesture that begins with a press in the viewport. */
 export function gestureOf(board, press) {
@@ -18,6 +20,7 @@ export function gestureOf(board, press) {
     if (adds && id) editor.toggle(id);
     else board.choose(adds && ids.length ? [...editor.selection, ...ids] : ids);
   };
+  if (board.page.calm) return { move() {}, tap: () => board.choose(id ? [id] : []) };
   if (editor.find(ids[0])?.part && !editor.readOnly)
     return { ...moving(board, press, ids, adds), tap };
   return { ...(adds ? framing : panning)(board, press), tap };
@@ -81,14 +84,14 @@ function moving(board, press, pressed, adds) {
 
 function wiring(board, id) {
   const { editor, viewport } = board;
-  const from = rectOf(editor.find(id));
+  const from = rectOf(find(viewport.design, id));
   return {
     move(event) {
       if (!editor.source) editor.beginWire(id);
-      const over = editor.find(viewport.idAt(event));
+      const over = find(viewport.design, viewport.idAt(event));
       const isTarget = over?.part && over.id !== id;
       const to = isTarget ? rectOf(over) : around([viewport.pointOf(event)]);
-      viewport.sketch(pathOf(curve(from, to)));
+      viewport.sketch(pathOf(findRoute(from, to, { axis: viewport.axis })));
     },
     drop: (event) => board.endWire(viewport.idAt(event)),
     tap: () => editor.beginWire(id),
@@ -98,8 +101,9 @@ function wiring(board, id) {
 /** Drags a part from the palette to a place, or into a wire. */
 export function placing(board, part) {
   const { editor, viewport } = board;
-  const wireAt = (event) =>
-    [editor.find(viewport.idAt(event))].find((item) => editor.fitsInto(item, part));
+  const fits = (item) =>
+    Object.keys(findPlaceOnWire(editor.palette, editor.design, part, item)).length;
+  const wireAt = (event) => [editor.find(viewport.idAt(event))].find(fits);
   return {
     move(event) {
       const { x, y } = viewport.placeAt(viewport.pixelOf(event));
@@ -109,7 +113,9 @@ export function placing(board, part) {
     drop(event) {
       const [pixel, wire] = [viewport.pixelOf(event), wireAt(event)];
       if (!overlaps(viewport.view, pixel)) return;
-      if (wire) editor.insert(part, wire);
+      // on a calm board a place means nothing, but the component under the pointer does
+      const item = wire ?? (board.page.calm ? editor.find(viewport.idAt(event)) : undefined);
+      if (item || board.page.calm) editor.add(part, viewport.placeAt(pixel), viewport.axis, item);
       else editor.drop(part, viewport.placeAt(pixel));
       board.choose(editor.selection);
     },

@@ -17,6 +17,7 @@ export function handleKey(event, board) {
   const name = nameOf(event);
   const command = Object.values(COMMANDS).find(({ keys }) => keys.includes(name));
   if (!command || (command.drawing && !board.viewport.element.contains(target))) return;
+  if (board.page.calm && !isOffered(command, board)) return;
   if (target.matches("input, select") && !worksInField(command, target)) return;
   if (command === COMMANDS.copy && !getSelection().isCollapsed) return;
   if (command !== COMMANDS.close || board.editor.selection.length) event.preventDefault();
@@ -43,12 +44,13 @@ export function helpDialog(board) {
   const row = ({ keys, words }) =>
     el("div", {}, el("dt", {}, ...keys.map((key) => el("kbd", {}, key))), el("dd", {}, words));
   const offered = Object.values(COMMANDS).filter((command) => isOffered(command, board));
+  const gestures = board.page.calm ? GESTURES.slice(0, 2) : GESTURES;
   const close = el("button", { type: "button", onclick: () => dialog.close() }, "Close");
   const dialog = el(
     "dialog",
     { class: "board-help", "aria-label": title, onkeydown: (event) => event.stopPropagation() },
     el("header", {}, el("h2", {}, title), close),
-    !board.editor.readOnly && el("ul", {}, ...GESTURES.map((words) => el("li", {}, words))),
+    !board.editor.readOnly && el("ul", {}, ...gestures.map((words) => el("li", {}, words))),
     el("dl", {}, ...offered.map(row)),
     el("p", {}, "On a Mac, use Command for Ctrl."),
   );

@@ -43,7 +43,7 @@ export function tidied(palette, design, axis = "x") {
 }
 
 /** For each box the ids of those that ask it. A copy in another region stays in the same layer. */
-function askersOf(palette, { boxes, wires }) {
+export function askersOf(palette, { boxes, wires }) {
   const byId = new Map(boxes.map((box) => [box.id, box]));
   const askers = new Map(boxes.map(({ id }) => [id, []]));
   for (const [a, b] of wires.map(({ source, target }) => [byId.get(source), byId.get(target)]))
@@ -53,7 +53,7 @@ function askersOf(palette, { boxes, wires }) {
 }
 
 /** The longest way to each box. A wire that closes a circle does not count. */
-function layersOf(askers) {
+export function layersOf(askers) {
   const layers = new Map();
   function layerOf(id) {
     if (!layers.has(id)) {

@@ -19,6 +19,18 @@ export function firstSettings({ settings }) {
   return Object.fromEntries(open.map(({ name, choices }) => [name, choices[1]]));
 }
 
+/**
+ * Whether a calm board offers a part, or a field such as "service.machines" or "wire.timeout_ms".
+ * Any other board offers everything.
+ */
+export function isOpen({ open }, name) {
+  return !open || open.includes(name);
+}
+
+export function isNew(palette, name) {
+  return Boolean(palette.new?.includes(name));
+}
+
 export function mayAsk(palette, source, target) {
   return partOf(palette, source).asks.includes(target.part);
 }

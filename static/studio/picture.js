@@ -1,25 +1,18 @@
 // The board in the place of the player's cluster; see player/pictures.js. In the studio it is the
 // board on which the design was drawn. On any other page the picture makes a board of its own.
-import { Way } from "../player/cluster/way.js";
 import { el, setText } from "../player/dom.js";
 import { addPicture } from "../player/pictures.js";
-import { flowsAt } from "../player/series.js";
 import { Board } from "./board.js";
 import { button } from "./buttons.js";
 import { Coach, narrowPalette } from "./coach.js";
-import { SymptomWatch } from "./description.js";
 import { scenarioAt } from "./drawings.js";
 import { Editor } from "./editor.js";
 import { begun } from "./history.js";
 import { handleKey } from "./keys.js";
+import { Monitor } from "./monitor.js";
 import { MOVES } from "./moves.js";
-import { boxIdOf, readingsOf } from "./readings.js";
+import { boxIdOf } from "./readings.js";
 import { Run } from "./run.js";
-import { Traffic } from "./traffic.js";
-
-const STEP_US = 500_000; // nodes publish their rates so often
-const SPAN_US = 1_000_000;
-const REST_MS = 200; // between two readings while the run plays: nobody reads faster
 
 class Picture {
   constructor(lab, { host, run, onSelect }) {
@@ -32,13 +25,8 @@ class Picture {
     this.run = new Run(this.board.editor, run, onSelect, this.closing.signal);
     this.board.run = this.run;
     this.board.viewport.subject = new URLSearchParams(location.hash.slice(1)).get("box");
-    this.way = new Way(lab);
-    this.way.place({ places: new Map() });
     this.element = el("div", { class: "board-picture" }, this.board.element);
-    this.traffic = new Traffic(lab, this.board.viewport.scene);
-    this.board.viewport.world.append(this.traffic.element);
-    this.watch = new SymptomWatch();
-    this.shown = { now_ms: -REST_MS };
+    this.monitor = new Monitor(lab, this.board);
     // undo and its like also work while the timeline has the focus
     const passOn = (event) => (event.ctrlKey || event.metaKey) && handleKey(event, this.board);
     host.addEventListener("keydown", passOn, { signal: this.closing.signal });
@@ -48,11 +36,9 @@ class Picture {
   draw(view) {
     if (this.run.follow(view)) this.replaced();
     if (view.settings.brief !== this.brief) this.useBrief(view.settings.brief);
-    if (!view.playing || view.jumped || view.now_ms - this.shown.now_ms >= REST_MS)
-      this.measure(view);
+    if (this.monitor.draw(view)) this.measured(view);
     this.nameScenario(view);
     this.coach?.showPlaying(view.playing);
-    this.traffic.draw(view);
     return false;
   }
 
@@ -63,32 +49,16 @@ class Picture {
     if (this.chip) setText(this.chip, scenarioAt(settings.brief, this.marks, t_us));
   }
 
-  measure(view) {
-    const { state, store, t_us, now_ms } = view;
-    const { board, shown } = this;
-    const [at_us, passed] = [t_us - (t_us % STEP_US), this.way.draw(view)];
-    if (state.nodes === shown.nodes && at_us === shown.at_us && passed === shown.passed) return;
-    this.shown = { nodes: state.nodes, at_us, passed, now_ms };
+  measured({ state, t_us }) {
     const servers = Object.values(state.nodes).filter(
       (one) => one.state.box && one.kind !== "client",
     );
     this.plan = { servers: servers.map(({ id }) => id) };
-    board.measure(
-      readingsOf(board.editor.palette, state.nodes, flowsAt(store, at_us, SPAN_US)),
-      passed && new Set([...passed].map(boxIdOf)),
-    );
     if (this.coach) this.coach.update();
-    else this.announce(at_us, shown.at_us);
+    // two runs side by side stay quiet, because their boards would talk over each other
+    else if (!this.board.page.bare) this.monitor.announce();
     const detail = { run: this.run.session.run, t_us, state };
     this.studio?.dispatchEvent(new CustomEvent("run-measured", { bubbles: true, detail }));
-  }
-
-  /** Two runs side by side stay quiet, because their boards would talk over each other. */
-  announce(at_us, before_us) {
-    const { editor, readings, page } = this.board;
-    if (at_us < before_us) this.watch = new SymptomWatch();
-    const news = this.watch.observe(editor.design, readings, at_us);
-    if (news && !page.bare) editor.emit("said", news);
   }
 
   /** Outside the studio there is no draft, so undo leads back to the drawing of this moment. */
@@ -122,10 +92,9 @@ class Picture {
   close() {
     const { board } = this;
     this.closing.abort();
-    this.traffic.element.remove();
     board.run = null;
     board.days.replaceChildren();
-    board.measure(null);
+    this.monitor.close();
     if (!this.studio) board.close();
   }
 }

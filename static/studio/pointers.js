@@ -84,6 +84,7 @@ export class Pointers {
   wheeled(event) {
     const { viewport } = this.board;
     const zooms = event.ctrlKey || event.metaKey;
+    if (this.board.page.calm) return;
     if (!zooms && !viewport.element.contains(document.activeElement)) return;
     event.preventDefault();
     const [dx, dy] = [event.deltaX, event.deltaY].map((by) => by * (event.deltaMode ? LINE_PX : 1));

@@ -2,6 +2,7 @@
 import { together } from "../player/cluster/asks.js";
 import { groupBy, mean, sum } from "../player/state/lists.js";
 import { say } from "../player/text/values.js";
+import { countCustomers } from "./customers.js";
 import { find, nameOf } from "./edits.js";
 import { partOf } from "./parts.js";
 
@@ -21,17 +22,22 @@ export function boxIdOf(node) {
 
 /**
  * {boxes: id -> reading, flows: "source target" -> {per_s, errors_per_s}, cost, dearest: id,
- * people: the state of one of their nodes}
+ * people: the state of one of their nodes, customers, harm: sentences}. `ended` counts the requests
+ * of the last moments.
  */
-export function readingsOf(palette, nodes, flows) {
+export function readingsOf(palette, nodes, flows, ended = { ok: 0, failed: 0 }) {
   const present = Object.values(nodes).filter(({ state }) => state.box);
   const groups = [...groupBy(present, ({ state }) => state.box)];
   const boxes = new Map(groups.map(([id, own]) => [id, readingOf(palette, own)]));
   const paid = [...boxes].filter(([, { cost }]) => cost).sort(([, a], [, b]) => b.cost - a.cost);
   const crowds = present.map(({ state }) => state).filter(({ role }) => role === "people");
   const rates = together(flows, (...ends) => ends.map(boxIdOf));
+  const { harm = "", harm_at = "" } = crowds.find((crowd) => crowd.harm) ?? {};
+  for (const [id, reading] of boxes) reading.harms = harm_at.split(" ").includes(id);
   return {
     boxes,
+    customers: countCustomers(ended, crowds),
+    harm,
     flows: new Map(rates.map((rate) => [`${rate.src} ${rate.dst}`, rate])),
     cost: sum(paid.map(([, { cost }]) => cost)),
     dearest: paid[0]?.[0],
@@ -40,7 +46,8 @@ export function readingsOf(palette, nodes, flows) {
 }
 
 /** id -> {dollars, dearest: its tag}. Those of the run, else of the verdict, else the rent. */
-export function costsOf({ readings, verdict, prices = {} }) {
+export function costsOf({ readings, verdict, prices = {}, page }) {
+  if (page?.calm) return listPrices(verdict, prices);
   let dollars = Object.entries(prices).map(([id, { rent }]) => [id, rent]);
   if (verdict) dollars = verdict.boxes.map(({ id, cost_dollars }) => [id, cost_dollars]);
   if (readings) dollars = [...readings.boxes].map(([id, { cost }]) => [id, cost]);
@@ -49,13 +56,24 @@ export function costsOf({ readings, verdict, prices = {} }) {
   return new Map(dollars.map(([id, one]) => [id, { dollars: one, dearest: tag(id) }]));
 }
 
+/** A calm board shows what the budget applies to, and so never the rate of a run. */
+function listPrices(verdict, prices) {
+  const costs = [...costsOf({ verdict, prices })];
+  return new Map(costs.map(([id, { dollars }]) => [id, { dollars }]));
+}
+
 /** A machine that is down still costs rent. Its other numbers are out of date. */
 function readingOf(palette, nodes) {
   const machines = nodes.filter(({ state }) => !NO_MACHINE.includes(state.role));
   const up = machines.filter(({ status }) => status === "up");
   const reading = {
     machines: machines.map(({ id, status }) => ({ id, status })),
+    nodes: nodes.map(({ id, status, state: { role, busy_percent, slower, cut_off } }) => {
+      return { id, status, role, busy_percent, slower, cut_off };
+    }),
     down: machines.length - up.length,
+    cutOff: up.filter(({ state }) => state.cut_off).length,
+    flooded: up.some(({ state }) => state.flooded),
     slower: Math.max(1, ...up.map(({ state }) => state.slower ?? 1)),
     reasons: reasonsOf(up),
   };
@@ -90,16 +108,24 @@ export function loadOf({ busy_percent = 0, queue = 0, rate_per_s = 0, hit_percen
 }
 
 /** Whether trouble begins at this box. Others only pass on failures, or say where they were. */
-export function isCause({ down, slower, reasons }) {
-  return down > 0 || slower > 1 || reasons.some((reason) => !reason.includes(" at "));
+export function isCause({ down, cutOff, harms, slower, reasons }) {
+  return (
+    down > 0 ||
+    cutOff > 0 ||
+    harms ||
+    slower > 1 ||
+    reasons.some((reason) => !reason.includes(" at "))
+  );
 }
 
 /** Phrases for what is wrong with a box, the worst first. */
-export function troublesOf({ machines, down, slower, reasons, failed_per_s }) {
+export function troublesOf({ machines, down, cutOff, flooded, slower, reasons, failed_per_s }) {
   const failing = failed_per_s ? `${figure(failed_per_s)}/s fail` : "fails";
   return [
     reasons.length ? `${failing}: ${reasons[0]}` : failed_per_s && `${failing} behind it`,
     down && (down === machines.length ? "down" : `${down} of ${machines.length} down`),
+    cutOff && (cutOff === machines.length ? "cut off" : `${cutOff} of ${machines.length} cut off`),
+    flooded && "bots among them",
     slower > 1 && (slower === 2 ? "half as fast" : `${slower} times slower`),
   ].filter(Boolean);
 }

@@ -1,11 +1,11 @@
 // A design in SVG: areas below, then wires, then boxes. Drawing is a function of its arguments.
 import { svg } from "../player/dom.js";
-import { groupBy } from "../player/state/lists.js";
 import { areasOf } from "./areas.js";
 import { describeConnections } from "./description.js";
 import { nameOf, same } from "./edits.js";
-import { curve, rectOf } from "./geometry.js";
-import { senderOf } from "./parts.js";
+import { around, rectOf } from "./geometry.js";
+import { senderOf, zonesOf } from "./parts.js";
+import { findLabelPlace, findRoute, listStretches } from "./routes.js";
 import { AreaShape, BoxShape, WireShape } from "./shapes.js";
 
 /** Shapes by key. Those that a drawing did not ask for are removed. */
@@ -38,6 +38,8 @@ class Layer {
 export class Scene {
   constructor(palette) {
     this.palette = palette;
+    this.axis = null; // along which wires leave their boxes, unless the shape of the drawing decides
+    this.isCalm = false; // without rates on the wires, and without a lone region
     this.layers = [new Layer({ "aria-hidden": "true" }), new Layer(), new Layer()];
     [this.areas, this.wires, this.boxes] = this.layers;
     const groups = this.layers.map(({ element }) => element);
@@ -45,9 +47,8 @@ export class Scene {
   }
 
   /** `lit`: ids of boxes beside which the others are pale. `region` is marked as a target. */
-  draw({ design, selection = [], problems = [], readings, costs, lit, region }) {
-    const { palette } = this;
-    if (design !== this.design) this.arrange(design);
+  draw({ design, selection = [], problems = [], readings, customers, costs, lit, region }) {
+    const { palette, hasZones, isCalm } = this.design === design ? this : this.arrange(design);
     const stateOf = ({ id }, ...ends) => {
       const own = problems.filter(({ box, wire }) => (wire || box) === id);
       const marks = {
@@ -58,20 +59,36 @@ export class Scene {
       };
       return { marks, problem: own[0] };
     };
-    for (const [i, { kind, title, rect, boxes }] of this.ownAreas.entries()) {
+    for (const [i, { title, rect, boxes }] of this.ownAreas.entries()) {
       const [ids, isTarget] = [boxes.map(({ id }) => id).join(" "), boxes[0].region === region];
-      this.areas.draw(i, () => new AreaShape(), rect, { kind, title, ids, isTarget });
+      this.areas.draw(i, () => new AreaShape(), rect, { title, ids, isTarget });
     }
-    for (const { wire, points, ends, title } of this.routes) {
+    for (const { wire, points, label, ends, title } of this.routes) {
       const flow = readings?.flows.get(ends);
-      const content = { wire, title, flow, ...stateOf(wire, wire.source, wire.target) };
-      this.wires.draw(wire.id, () => new WireShape(palette, wire), points, content);
+      const state = stateOf(wire, wire.source, wire.target);
+      const content = { wire, title, flow, isCalm, side: label.side, ...state };
+      this.wires.draw(wire.id, () => new WireShape(palette, wire), { points, label }, content);
     }
     for (const { x, y, ...box } of design.boxes) {
       const reading = readings?.boxes.get(box.id);
       const connections = this.connections.get(box.id);
-      const content = { box, reading, connections, ...costs?.get(box.id), ...stateOf(box, box.id) };
-      this.boxes.draw(`${box.id} ${box.part}`, () => new BoxShape(palette, box), { x, y }, content);
+      const crowd = box.part === "people" && { customers, harm: readings?.harm };
+      const facts = {
+        box,
+        reading,
+        connections,
+        hasZones,
+        isCalm,
+        ...crowd,
+        ...costs?.get(box.id),
+      };
+      const content = { ...facts, ...stateOf(box, box.id) };
+      this.boxes.draw(
+        `${box.id} ${box.part} ${box.w}`,
+        () => new BoxShape(palette, box),
+        { x, y },
+        content,
+      );
     }
     for (const layer of this.layers) layer.sweep();
   }
@@ -80,20 +97,38 @@ export class Scene {
     const boxes = new Map(design.boxes.map((box) => [box.id, box]));
     const rects = design.boxes.map(rectOf);
     const whole = design.wires.filter((wire) => boxes.has(wire.source) && boxes.has(wire.target));
-    const bundles = groupBy(whole, ({ source, target }) => [source, target].sort().join(" "));
-    const route = (wire, i, bundle) => {
-      const [from, to] = [boxes.get(wire.source), boxes.get(wire.target)];
-      const points = curve(rectOf(from), rectOf(to), rects, i - (bundle.length - 1) / 2);
-      const ends = `${senderOf(design, from)} ${to.id}`;
-      return { wire, points, ends, title: `${nameOf(from)} to ${nameOf(to)}` };
-    };
+    const extent = around(rects);
+    const axis = this.axis ?? (extent.h > 1.5 * extent.w ? "y" : "x");
     this.design = design;
-    this.routes = [...bundles.values()].flatMap((bundle) => bundle.map(route));
+    this.routes = [];
+    for (const wire of whole) {
+      const [from, to] = [boxes.get(wire.source), boxes.get(wire.target)];
+      const ends = `${senderOf(design, from)} ${to.id}`;
+      const route = this.route(wire, rectOf(from), rectOf(to), { boxes: rects, axis });
+      this.routes.push({ wire, ends, title: `${nameOf(from)} to ${nameOf(to)}`, ...route });
+    }
     this.curves = new Map(this.routes.map(({ ends, points }) => [ends, points]));
     this.connections = new Map(
       [...boxes].map(([id, box]) => [id, describeConnections(design, box)]),
     );
-    this.ownAreas = areasOf(this.palette, design.boxes);
+    const areas = areasOf(this.palette, design.boxes);
+    this.ownAreas = this.isCalm && areas.length === 1 ? [] : areas;
+    this.hasZones = design.boxes.some(
+      (box) => !["", "zone a"].includes(zonesOf(this.palette, box)),
+    );
+    return this;
+  }
+
+  /** It avoids the wires so far, except those with which it forks or merges. */
+  route({ source, target }, from, to, surroundings) {
+    const taken = this.routes.flatMap(({ wire, stretches }) =>
+      (wire.source === source) === (wire.target === target) ? stretches : [],
+    );
+    const points = findRoute(from, to, { ...surroundings, taken });
+    const atEnd = findLabelPlace(points);
+    const isTaken = ({ label }) => Math.hypot(label.x - atEnd.x, label.y - atEnd.y) < 40;
+    const label = this.routes.some(isTaken) ? findLabelPlace(points.toReversed()) : atEnd;
+    return { points, label, stretches: listStretches(points) };
   }
 
   /** [id, the phrases that describe it] for each box and wire, as it is drawn now. */

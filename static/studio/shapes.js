@@ -1,16 +1,21 @@
 // A box, a wire and an area in SVG. Each is made once, then placed and filled whenever it changes.
 import { setAttribute, setText, svg } from "../player/dom.js";
+import { describeCustomers } from "./customers.js";
 import { describeBox, describeWire } from "./description.js";
 import { nameOf } from "./edits.js";
-import { along, BOX, clamp, pathOf } from "./geometry.js";
-import { glyph } from "./icons.js";
+import { BOX, clamp } from "./geometry.js";
+import { createInterior } from "./interiors.js";
 import { partOf, summaryOf } from "./parts.js";
 import { figure, HOT_PERCENT, isCause, loadOf, troublesOf } from "./readings.js";
+import { pathOf } from "./routes.js";
 
-const PAD = 12;
+const PAD = 11;
 const INNER = BOX.w - 2 * PAD;
 const GAP = 8; // between two texts on one line
 const TAG_LINE = /\S.{0,27}(?= |$)|\S+/g; // whole words, as many as fit below a box
+const WIRE_FONT = "550 11.5px";
+const WIRE_LINE = 13;
+const FAILING_SHARE = 0.1; // of its calls, from which a wire is drawn as failing
 const SHRUNK_MIN = 0.72; // a long text gets smaller before it is cut
 const ruler = document.createElement("canvas").getContext("2d");
 ruler.textRendering = "geometricPrecision"; // as the board draws it
@@ -72,33 +77,31 @@ export class BoxShape {
   constructor(palette, box) {
     this.palette = palette;
     this.part = partOf(palette, box);
+    const w = box.w ?? BOX.w;
     this.texts = {
-      name: text("box-name", 37, 25),
-      far: text("box-far", BOX.w / 2, 34),
-      farLine: text("box-far box-far-line", BOX.w / 2, 60),
-      first: text("box-line", PAD, 46),
-      second: text("box-line", PAD, 63),
-      cost: text("box-line box-cost", BOX.w - PAD, 46),
+      name: text("box-name", PAD, 22),
+      far: text("box-far", PAD, 25),
+      line: text("box-line", PAD, 87),
+      cost: text("box-line box-cost", w - PAD, box.part === "people" ? 22 : 87),
     };
-    this.level = svg("rect", { class: "box-level", x: PAD, y: 69, height: 4, rx: 2 });
-    this.trouble = [5, 22, 39].map((down) => new Tag("trouble", BOX.w / 2, BOX.h + down));
-    this.dearest = new Tag("dearest", BOX.w - 60, 0);
-    this.problem = new Tag("problem", BOX.w - 2, 2);
+    this.interior = createInterior(palette, this.part);
+    this.trouble = [6, 23, 40].map((down) => new Tag("trouble", w / 2, BOX.h + down));
+    this.dearest = new Tag("dearest", w - 56, -2);
+    this.problem = new Tag("problem", w - 2, 2);
     const port = svg(
       "g",
-      { class: "box-port", transform: `translate(${BOX.w} ${BOX.h / 2})` },
+      { class: "box-port", transform: `translate(${w} ${BOX.h / 2})` },
       svg("circle", { class: "reach", cx: 6, r: 18 }),
       svg("circle", { r: 9 }),
       svg("path", { d: "M-4 0h8M1-3l3 3-3 3" }),
     );
-    const halo = { class: "halo", x: -5, y: -5, width: BOX.w + 10, height: BOX.h + 10, rx: 14 };
+    const halo = { class: "halo", x: -5, y: -5, width: w + 10, height: BOX.h + 10, rx: 16 };
     this.element = itemGroup(
       box.id,
       svg("rect", halo),
-      svg("rect", { class: "box-body", width: BOX.w, height: BOX.h, rx: 10 }),
-      glyph(box.part, "translate(11 9) scale(.92)"),
+      svg("rect", { class: "box-body", width: w, height: BOX.h, rx: 12 }),
+      svg("g", { class: "box-interior", "aria-hidden": "true" }, this.interior.element),
       ...Object.values(this.texts),
-      this.level,
       ...[...this.trouble, this.dearest, this.problem].map((tag) => tag.element),
       this.part.asks.length ? port : null,
     );
@@ -110,39 +113,62 @@ export class BoxShape {
   }
 
   fill(content) {
-    const { box, marks, problem, reading, dollars, dearest = "" } = content;
-    const summary = summaryOf(this.palette, box);
-    const troubles = reading ? troublesOf(reading) : [];
-    const busy = reading?.busy_percent ?? 0;
-    const cost = dollars ? `$${figure(dollars)}` : "";
-    const load = reading ? loadOf(reading, this.part) : [];
-    const kind = nameOf(box).startsWith(this.part.title) ? "" : this.part.title;
-    const lines = reading ? load : [summary[0] ?? kind, ...summary.slice(1)];
-    const beside = reading?.queue ? load[1] : cost;
-    const farLine = reading
-      ? `${load[0].replace(" load", "")}${beside && ", "}${beside}`
-      : lines[0];
-    this.write("farLine", farLine, "19px", INNER + 14);
-    this.write("name", nameOf(box), "600 15px", INNER - 22);
-    this.write("far", nameOf(box), "600 23px", INNER + 14);
-    const whole = INNER + 4;
-    const besideCost = cost ? INNER - GAP - widthOf(cost, "600 14px") : whole;
-    this.write("first", lines[0], "14px", reading ? besideCost : whole);
-    this.write("second", lines.slice(1).join(", "), "14px", reading ? whole : besideCost);
-    setAttribute(this.texts.cost, "y", reading ? 46 : 63);
-    setText(this.texts.cost, cost);
-    setAttribute(this.level, "width", Math.round((INNER * Math.min(busy, 100)) / 100));
+    const { box, marks, problem, reading, isCalm, dearest = "" } = content;
+    const isCrowd = box.part === "people";
+    const work = isCrowd ? this.writeCrowd(content) : this.writeComponent(content);
+    this.interior.draw({ ...content, work });
+    this.write("far", nameOf(box), "600 22px", INNER);
+    // on a calm board, the customers themselves show the failures that are only passed on
+    const isTold = reading && (!isCalm || (isCrowd ? reading.flooded : isCause(reading)));
+    const isOwn = (words) => !isCalm || !/ at |behind it/.test(words);
+    const troubles = isTold ? troublesOf(reading).filter(isOwn) : [];
     const told = troubles.flatMap((words) => words.match(TAG_LINE));
     for (const [i, tag] of this.trouble.entries()) tag.draw(told[i] ?? "");
     this.dearest.draw(problem ? "" : dearest); // there is room for only one of them
     this.problem.draw(problem ? "!" : "");
     const condition = {
-      hot: busy >= HOT_PERCENT,
+      hot: reading?.busy_percent >= HOT_PERCENT,
+      clients: isCrowd,
       troubled: reading && isCause(reading),
       measured: reading,
     };
     this.phrases = describeBox(this.palette, content);
     describe(this.element, { "board-box": true, ...marks, ...condition }, this.phrases);
+  }
+
+  writeCrowd({ box, reading, customers, isCalm }) {
+    const rate = reading ? `${figure(reading.rate_per_s ?? 0)}/s` : "";
+    const mood = isCalm && reading && customers ? describeCustomers(customers) : "";
+    const words = [mood, rate].filter(Boolean).join(" · ");
+    const room = (box.w ?? BOX.w) - 2 * PAD;
+    const nameRoom = Math.min(widthOf(nameOf(box), "600 15px"), room - 60);
+    this.write("name", nameOf(box), "600 15px", nameRoom);
+    this.write("cost", words, "600 12px", room - nameRoom - GAP);
+    return "";
+  }
+
+  /** Returns the words that stand beside the sign of a component without machines. */
+  writeComponent({ box, reading, dollars }) {
+    const { part } = this;
+    const cost = dollars ? `$${figure(dollars)}` : "";
+    const isNamed = nameOf(box).toLowerCase().startsWith(part.title.toLowerCase());
+    const kind = isNamed ? [] : [part.title];
+    const summary = summaryOf(this.palette, box).filter(
+      (words) => ![nameOf(box).toLowerCase(), "1 shard"].includes(words),
+    );
+    const hasSign = part.placed !== "zones" && part.name !== "queue";
+    let phrases = hasSign ? [...kind, ...summary] : summary;
+    if (reading?.down && reading.down === reading.machines.length) phrases = [];
+    else if (reading) phrases = loadOf(reading, part).filter((words) => words !== "0 waiting");
+    if (reading && part.name === "queue") phrases = [`${figure(reading.queue ?? 0)} waiting`];
+    // what waits or hits says more than the load, which the machines show
+    else if (reading && !hasSign) phrases.reverse();
+    const [work, ...rest] = hasSign && (reading || kind.length) ? phrases : ["", ...phrases];
+    const room = cost ? INNER - GAP - widthOf(cost, "600 12px") : INNER;
+    this.write("name", nameOf(box), "600 15px", INNER);
+    this.write("line", joinWithin(rest, "12px", room), "12px", room);
+    this.write("cost", cost, "600 12px", INNER);
+    return fitted(work ?? "", "12px", INNER - 42);
   }
 
   /** Measures a text only when it is new. */
@@ -156,47 +182,73 @@ export class BoxShape {
   }
 }
 
+/** As many whole phrases as fit, and at least one. */
+function joinWithin(phrases, font, room) {
+  const joined = phrases.map((_, i) => phrases.slice(0, i + 1).join(", "));
+  return joined.findLast((words, i) => !i || widthOf(words, font) <= room) ?? "";
+}
+
+/** At most `most` lines. The last one ends in an ellipsis if words are left over. */
+function wrap(words, room, most) {
+  const lines = [];
+  for (const word of words.split(/ (?!ms\b|s\b|%)/)) {
+    const longer = `${lines.at(-1)} ${word}`;
+    const goesOn = lines.length === most || (lines.length && widthOf(longer, WIRE_FONT) <= room);
+    if (goesOn) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines.map((line) => fitted(line, WIRE_FONT, room));
+}
+
 export class WireShape {
   constructor(palette, wire) {
     this.palette = palette;
     this.paths = ["reach", "wire-line"].map((name) => svg("path", { class: name }));
-    this.head = svg("path", { class: "wire-head", d: "M0 0-10-5.5v11z" });
-    this.tag = new Tag("on-wire");
-    this.element = itemGroup(wire.id, ...this.paths, this.head, this.tag.element);
+    this.head = svg("path", { class: "wire-head", d: "M0 0-9-5v10z" });
+    this.label = svg("g", { class: "on-wire" });
+    this.element = itemGroup(wire.id, ...this.paths, this.head, this.label);
   }
 
-  place(points) {
-    const [start, , before, end] = points;
+  place({ points, label }) {
+    const [before, end] = points.slice(-2);
     const turn = Math.round((Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI);
-    const { x, y } = along(points, 0.45);
-    const above = Math.abs(end.y - start.y) < 30 ? 15 : 0;
     for (const path of this.paths) path.setAttribute("d", pathOf(points));
     setAttribute(this.head, "transform", `translate(${end.x} ${end.y}) rotate(${turn})`);
-    setAttribute(this.tag.element, "transform", `translate(${x} ${y - above})`);
+    setAttribute(this.label, "transform", `translate(${label.x} ${label.y})`);
   }
 
   fill(content) {
-    const { wire, marks, problem, flow } = content;
-    const summary = summaryOf(this.palette, wire);
-    const rate = flow ? `${figure(flow.per_s)}/s` : "";
+    const { wire, marks, problem, flow, side, isCalm } = content;
+    const rate = flow && !isCalm ? [`${figure(flow.per_s)}/s`] : [];
     const digits = Math.round(Math.log10(1 + (flow?.per_s ?? 0)));
     setAttribute(this.paths[1], "stroke-width", 1.5 + digits / 2);
-    this.tag.draw(problem ? "!" : rate || shortly(summary), 56);
+    this.write(problem ? "!" : [...rate, ...summaryOf(this.palette, wire)].join(", "), side);
     this.phrases = describeWire(this.palette, content);
-    describe(this.element, { "board-wire": true, ...marks, measured: flow }, this.phrases);
+    const failing = flow?.errors_per_s > flow?.per_s * FAILING_SHARE;
+    describe(this.element, { "board-wire": true, ...marks, measured: flow, failing }, this.phrases);
   }
-}
 
-/** Between two boxes there is room for one word. */
-function shortly(summary) {
-  if (!summary.length) return "";
-  return summary[0].includes(" ") ? `${summary.length} set` : summary[0];
+  /** `side`: see `findLabelPlace`. */
+  write(words, side) {
+    if (this.written === `${side} ${words}`) return;
+    this.written = `${side} ${words}`;
+    if (!words) return this.label.replaceChildren();
+    const lines = side === "above" ? wrap(words, 66, 5) : wrap(words, BOX.w, 2);
+    const width = Math.max(18, ...lines.map((line) => widthOf(line, WIRE_FONT) + 8));
+    const height = lines.length * WIRE_LINE + 5;
+    const y = { on: -height / 2, above: -height - 8, below: BOX.h / 2 + 5 }[side];
+    this.label.replaceChildren(
+      side === "below" ? svg("path", { d: `M0 0V${y}` }) : "",
+      svg("rect", { x: -width / 2, y, width, height, rx: 6 }),
+      ...lines.map((line, i) => svg("text", { y: y + (i + 1) * WIRE_LINE }, line)),
+    );
+  }
 }
 
 export class AreaShape {
   constructor() {
-    this.ground = svg("rect", { rx: 14 });
-    this.text = text(null, 12, 0);
+    this.ground = svg("rect", { rx: 20 });
+    this.text = text(null, 16, 22);
     this.element = svg("g", {}, this.ground, this.text);
   }
 
@@ -206,9 +258,8 @@ export class AreaShape {
     setAttribute(this.ground, "height", h);
   }
 
-  fill({ kind, title, ids, isTarget }) {
-    setAttribute(this.element, "class", `board-${kind}${isTarget ? " target" : ""}`);
-    setAttribute(this.text, "y", kind === "zone" ? 16 : 20);
+  fill({ title, ids, isTarget }) {
+    setAttribute(this.element, "class", `board-region${isTarget ? " target" : ""}`);
     setAttribute(this.text, "data-boxes", ids);
     setText(this.text, title);
   }

@@ -4,7 +4,7 @@ import { button, commandButton } from "./buttons.js";
 import { COMMANDS } from "./commands.js";
 import { nameOf, same } from "./edits.js";
 import { fieldsOf } from "./fields.js";
-import { partOf } from "./parts.js";
+import { isNew, isOpen, partOf } from "./parts.js";
 import { figure } from "./readings.js";
 
 const SCREEN_SHARE = 0.4; // that a tap gives the sheet, where it stands below the drawing
@@ -42,7 +42,7 @@ export class Sheet {
   /** After a tap on a narrow board. The page stays still while one drags or selects several. */
   comeIntoSight() {
     const { editor, pointers } = this.board;
-    if (this.covered_px || pointers.dragged || editor.modes.several) return;
+    if (this.board.page.calm || this.covered_px || pointers.dragged || editor.modes.several) return;
     // A long sheet must not push the whole drawing off the screen.
     const { top, height } = this.element.getBoundingClientRect();
     const missing_px = top + Math.min(height, SCREEN_SHARE * innerHeight) - innerHeight;
@@ -52,7 +52,7 @@ export class Sheet {
   /** How much of the drawing's right side it covers. On a narrow board it stands below. */
   get covered_px() {
     const { offsetLeft, offsetParent } = this.element;
-    return offsetLeft > 0 ? offsetParent.offsetWidth - offsetLeft : 0;
+    return offsetLeft > 0 && !this.board.page.calm ? offsetParent.offsetWidth - offsetLeft : 0;
   }
 
   focus() {
@@ -62,14 +62,16 @@ export class Sheet {
   update() {
     const { editor } = this.board;
     const { selection, single, palette, source, design } = editor;
-    const key = `${selection} ${design.boxes.length}`;
+    const key = `${selection} ${single?.part} ${design.boxes.length} ${design.wires.length}`;
     if (key !== this.key) {
+      const hadType = this.form.querySelector("[data-field=type]:focus-within");
       this.key = key;
       this.fields = selection.length ? fieldsOf(editor) : [];
       this.form.replaceChildren(...this.fields.map(({ element }) => element));
       this.element.scrollTop = 0;
+      if (hadType) this.form.querySelector("[data-field=type] select")?.focus();
     }
-    this.element.hidden = !selection.length || Boolean(source);
+    this.element.hidden = !selection.length || Boolean(source) || this.board.isStill;
     setText(this.title, editor.selectionTitle);
     setText(this.about, single?.part ? partOf(palette, single).help : "");
     this.showPrice(single);
@@ -81,13 +83,19 @@ export class Sheet {
   /** A button is easier to tap than a thin line. */
   showWires(box) {
     const { editor } = this.board;
+    const { palette } = editor;
+    const keys = palette.wire.settings.map(({ name }) => `wire.${name}`);
+    const hasSettings = keys.some((key) => isOpen(palette, key));
+    const news = keys.some((key) => isNew(palette, key));
     const wires = editor.design.wires
-      .filter(({ source }) => source === box?.id)
+      .filter(({ source }) => source === box?.id && hasSettings)
       .map(({ id, target }) => [id, `Edit the wire to ${nameOf(editor.find(target))}`]);
     if (same(wires, this.listed)) return;
     this.listed = wires;
     this.wires.replaceChildren(
-      ...wires.map(([id, words]) => button(words, () => this.board.choose([id]))),
+      ...wires.map(([id, words]) =>
+        button(words, () => this.board.choose([id]), { "data-new": news }),
+      ),
     );
   }
 
@@ -101,7 +109,7 @@ export class Sheet {
 
   measure() {
     const { editor, readings } = this.board;
-    const reading = readings?.boxes.get(editor.single?.id);
+    const reading = this.board.page.calm ? undefined : readings?.boxes.get(editor.single?.id);
     const rows = editor.palette.readings
       .filter(({ field }) => reading?.[field] !== undefined)
       .map(({ field, label, unit }) => [label, `${figure(reading[field])} ${unit}`]);

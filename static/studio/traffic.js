@@ -1,16 +1,19 @@
-// Requests of the run's sample on their wires, in the player's slow motion. A dot is a request, and
-// a ring its answer. Each is an element of its own, so the drawing below is not painted again.
+// Requests of the run's sample on their wires, in the player's slow motion. A dot is a request, a
+// ring its answer, and a cross an error. Each is an element of its own, so the drawing below is not
+// painted again.
 
 import { SlowMotion } from "../player/cluster/slow_motion.js";
 import { el, setAttribute } from "../player/dom.js";
-import { along } from "./geometry.js";
 import { boxIdOf } from "./readings.js";
+import { along } from "./routes.js";
 
 const DOTS_MAX = 40;
+const ERRORS = ["refused", "failed"];
 
 export class Traffic {
   constructor(lab, scene) {
     this.scene = scene;
+    this.statusAt = lab.messages.Reply.fields.indexOf("status") + 1;
     this.slowMotion = new SlowMotion(lab);
     this.dots = Array.from({ length: DOTS_MAX }, () => el("i", { hidden: true }));
     this.element = el("div", { class: "board-traffic" }, ...this.dots);
@@ -23,7 +26,7 @@ export class Traffic {
       dot.toggleAttribute("hidden", !places[i]);
       if (!places[i]) continue;
       dot.style.transform = `translate(${places[i].x}px, ${places[i].y}px)`;
-      setAttribute(dot, "class", places[i].isAnswer && "back");
+      setAttribute(dot, "class", places[i].kind);
     }
   }
 
@@ -33,7 +36,8 @@ export class Traffic {
     const [there, back] = [`${src} ${dst}`, `${dst} ${src}`].map((key) =>
       this.scene.curves.get(key),
     );
-    if (there) return [{ ...along(there, part), isAnswer: false }];
-    return back ? [{ ...along(back, 1 - part), isAnswer: true }] : [];
+    if (there) return [{ ...along(there, part), kind: "" }];
+    const kind = ERRORS.includes(message.body[this.statusAt]) ? "error" : "back";
+    return back ? [{ ...along(back, 1 - part), kind }] : [];
   }
 }

@@ -6,14 +6,14 @@ import { around, BOX, GRID, grown, middle, rectOf } from "./geometry.js";
 import { tidied } from "./layout.js";
 import { Scene } from "./scene.js";
 
-const FAR_ZOOM = 0.5; // below it, a box shows only its name and one line
+const FAR_ZOOM = 0.5; // below it, a box shows only its name and its interior
 const NAMES_ZOOM = 0.35; // down to here, a phone keeps the whole drawing in view
 const NARROW_PX = 560;
 const ROOMIER = 1.5; // a tidy drawing is offered where it would be so many times as large
 const REST_MS = 200;
 
 export function extentOf(boxes) {
-  return grown(around(boxes.map(rectOf)), 36, 66);
+  return grown(around(boxes.map(rectOf)), 36, 54);
 }
 
 export class Viewport {

@@ -45,17 +45,17 @@ def saved(page: Any) -> dict[str, Any]:
 
 def test_a_design_is_drawn_fixed_and_run_with_the_keyboard_alone(board: Any) -> None:
     keys(board, "Tab Tab Enter")
-    keys(board, "ArrowRight ArrowRight ArrowRight w a c c Enter")  # a cache into the shop's wire
+    keys(board, "ArrowRight ArrowRight ArrowRight w a c c Enter")  # a cache beside the database
     expect(item(board, "cache")).to_be_focused()
     keys(board, "Enter Control+a H o t Tab Tab Tab Space Tab Tab 1 6 Escape")
     keys(board, "Shift+ArrowDown Shift+ArrowDown Control+z Shift+ArrowUp")
     cache = saved(board)["cache"]
-    assert (cache["name"], cache["zones"], cache["y"]) == ("Hot", ["a", "b"], -20)
+    assert (cache["name"], cache["zones"], cache["y"]) == ("Hot", ["a", "b"], 140)
     assert cache["settings"] == {"machines": 16}
 
-    keys(board, "ArrowLeft c ArrowRight ArrowRight Enter Enter Tab w Escape")
-    assert saved(board)["shop-database"]["settings"] == {"carries": "writes"}
-    keys(board, "ArrowRight Control+ArrowRight x Control+c Control+v")
+    keys(board, "c ArrowUp Enter Enter Tab r Escape")
+    assert saved(board)["cache-database"]["settings"] == {"carries": "reads"}
+    keys(board, "ArrowUp Control+ArrowDown x Control+c Control+v")
     assert "cache2-database2" in saved(board)
 
     keys(board, "Delete n w Delete")  # the copies, then the wire of the people
@@ -131,17 +131,17 @@ def test_the_mouse_makes_a_second_region_and_a_picture_of_it(board: Any) -> None
         "tokyo",
         "washington",
     ]
-    assert (drawn["w3"]["target"], drawn["shop"]["y"] % 20) == ("cache", 0)
+    assert (drawn["shop-cache"]["target"], drawn["shop"]["y"] % 20) == ("cache", 0)
 
     board.keyboard.down("Shift")
-    drag(board, middle(item(board, "people"), -60), middle(item(board, "balancer")))
+    drag(board, middle(item(board, "people"), -70), middle(item(board, "balancer")))
     board.keyboard.up("Shift")
     expect(board.locator(".board-box[aria-pressed=true]")).to_have_count(2)
 
     with board.expect_download() as download:
         press(board, "Save a picture as SVG")
     texts = ElementTree.parse(download.value.path()).findall(".//{*}text")
-    assert {"<b> & c", "Tokyo", "zones a, b"} <= {text.text for text in texts}
+    assert {"<b> & c", "Tokyo", "a", "b"} <= {text.text for text in texts}
     assert all(text.attrib["fill"].startswith("rgb") for text in texts)
 
 

@@ -30,7 +30,7 @@ OVERLAPS = """async ([palette, design, dollars, running, far]) => {
   const shown = (within, what) => [...within.querySelectorAll(what)].filter((e) => rect(e).width);
   const meet = (a, b) => Math.min(a.right, b.right) > Math.max(a.left, b.left)
     && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > a.height / 4;
-  const labels = shown(world, "text:not(.board-tag text), .board-tag, .glyph");
+  const labels = shown(world, "text:not(.board-tag text, .machines text), .board-tag, .glyph");
   const found = labels.flatMap((a, i) => labels.slice(0, i)
     .filter((b) => meet(rect(a), rect(b))).map((b) => `${a.textContent} | ${b.textContent}`));
   for (const body of shown(world, ".box-body")) {

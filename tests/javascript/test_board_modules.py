@@ -17,6 +17,7 @@ pytestmark = pytest.mark.slow
 
 Script = Callable[[str], Any]
 MODULES = ("areas", "description", "drawings", "edits", "geometry", "layout", "readings")
+MODULES += ("customers", "machines", "placement", "routes", "rows")
 SHOP = plain(FIRST_DESIGN)  # people, balancer, shop, database
 TWO_REGIONS = """
   editor.select(["balancer", "shop", "database"]);
@@ -102,13 +103,13 @@ def test_tidy_follows_the_requests_and_keeps_regions_apart(js: Script) -> None:
       const wired = edits.withWire(two, "people", "balancer2");
       const heap = {{ ...wired, boxes: wired.boxes.map((box) => ({{ ...box, x: 0, y: 0 }})) }};
       const once = layout.tidied(palette, heap);
-      const regions = areas.areasOf(palette, once.boxes).filter(({{ kind }}) => kind === "region");
+      const regions = areas.areasOf(palette, once.boxes);
       return [once, layout.tidied(palette, once), regions.map(({{ rect }}) => rect)];""")
 
     at = by_id(once)
     assert all(at[wire["source"]]["x"] < at[wire["target"]]["x"] for wire in once["wires"])
     assert all(
-        a["x"] != b["x"] or abs(a["y"] - b["y"]) > 80 for a, b in combinations(once["boxes"], 2)
+        a["x"] != b["x"] or abs(a["y"] - b["y"]) > 96 for a, b in combinations(once["boxes"], 2)
     )
     upper, lower = regions
     assert upper["y"] + upper["h"] < lower["y"]
@@ -120,10 +121,10 @@ def test_an_area_covers_no_box_from_elsewhere_and_a_wire_goes_around_a_box(js: S
       const { boxes } = edits.updated(shop, ["shop"], () => ({ region: "tokyo" }));
       const rects = boxes.map(geometry.rectOf);
       return [areas.areasOf(palette, boxes).map(({ title }) => title),
-              geometry.along(geometry.curve(rects[1], rects[3], rects), 0.5)];""")
+              routes.along(routes.findRoute(rects[1], rects[3], { boxes: rects }), 0.5)];""")
 
-    assert titles == ["Washington", "Tokyo", "Washington", "zones a, b", "zone a"]
-    assert not 0 <= middle["y"] <= 80
+    assert titles == ["Washington", "Tokyo", "Washington"]
+    assert not 0 <= middle["y"] <= 96
 
 
 def test_the_drawing_of_a_moment_has_the_edits_that_the_run_took_until_then(js: Script) -> None:

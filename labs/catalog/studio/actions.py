@@ -23,6 +23,7 @@ from labs.catalog.studio.load_generator import LoadGenerator
 from labs.catalog.studio.objectives import ObjectivesMet
 from labs.catalog.studio.palette import ZONES
 from labs.catalog.studio.server import StudioServer
+from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.engine import faults, regions
 from labs.engine.arguments import choice_arg, int_arg
 from labs.engine.definition import Action, Arg
@@ -152,10 +153,12 @@ def rehearse(simulation: Simulation, args: Args) -> str:
     brief = read(simulation.parameters["brief"], Brief)
     if args["day"] > len(brief.days):
         return "Nothing done: the brief has no such open scenario"
-    scenario = brief.days[args["day"] - 1]
-    scenarios.begin(simulation, scenario, args["turn"] - 1 if args.get("turn") else simulation.seed)
+    scenario = (ORDINARY_DAY, *brief.days)[args["day"]]
+    if args["day"]:
+        turn = args["turn"] - 1 if args.get("turn") else simulation.seed
+        scenarios.begin(simulation, scenario, turn)
     invariant = next(one for one in simulation.invariants if isinstance(one, ObjectivesMet))
-    invariant.begin(simulation, brief, scenario, simulation.now_us)
+    invariant.rehearse(simulation, brief, scenario)
     return f"“{scenario.title or scenario.name}” begins, and lasts {scenario.seconds} s"
 
 
@@ -183,12 +186,12 @@ ACTIONS = (
         title="Rehearse a scenario",
         apply=rehearse,
         args=(
-            int_arg("day", "Open scenario", 1, 1, 6),
+            int_arg("day", "Open scenario", 1, 0, 6),
             int_arg("turn", "Turn", 0, 0, COMPONENTS_MAX),
         ),
         fault=False,
-        help="Play a scenario that the brief does not hide. The turn chooses the zone, region or "
-        "machine that is lost; with 0, the seed does.",
+        help="Play a scenario that the brief does not hide, where 0 is an ordinary day. The turn "
+        "chooses the zone, region or machine that is lost; with 0, the seed does.",
     ),
     Action(
         name="slow",

@@ -38,7 +38,7 @@ class LoadGenerator(StudioServer):
 
     class Disk(StudioServer.Disk):
         usual_load: bool = True  # the run has had the load of ordinary days so far
-        rehearsal: dict[str, str] = {}  # what is shown of the last one
+        rehearsal: dict[str, str | int] = {}  # what is shown of the last one
         harm: dict[str, str] = {}  # what is shown of the harm to all users
 
     class Memory(StudioServer.Memory):
@@ -50,6 +50,8 @@ class LoadGenerator(StudioServer):
         skews: dict[str, Popularity] = {}  # by kind, in place of the brief's popularity
         unresolved: bool = False
         reasons: dict[str, int] = {}  # of all failures
+        overdue: int = 0  # users who have waited longer than the p99 of the brief
+        flooded: bool = False
 
     disk: Disk
     memory: Memory
@@ -69,6 +71,10 @@ class LoadGenerator(StudioServer):
         return super().choose(task, ctx)  # a retry goes to the address that they know
 
     def check(self, ctx: Context) -> None:
+        memory, now_us = self.memory, ctx.monotonic_us
+        due_us = now_us - 1000 * self.config.brief.objectives.p99_ms
+        memory.overdue = sum(began_us < due_us for _, began_us in memory.asked.values())
+        memory.flooded = interpolate_percent(memory.flood, now_us) > 0
         self.come(ctx)
 
     def come(self, ctx: Context) -> None:
@@ -197,6 +203,8 @@ class LoadGenerator(StudioServer):
         return super().snapshot() | {
             "hour": memory.hour,
             "waiting": len(memory.asked),
+            "overdue": memory.overdue,
+            "flooded": memory.flooded,
             "arrived": memory.arrived,
             "done": memory.served,
             "failed": memory.failed,

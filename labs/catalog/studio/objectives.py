@@ -33,6 +33,7 @@ class ActiveScenario(msgspec.Struct):
     from_us: int
     until_us: int
     harm: Harm
+    is_rehearsed: bool = False
 
     def is_over(self, simulation: Simulation) -> bool:
         """Whether its requests have ended, and its jobs are done or late."""
@@ -73,6 +74,11 @@ class ObjectivesMet(Invariant):
         state.active.append(ActiveScenario(stats, from_us, until_us, Harm.measure(simulation)))
         state.next_scenario_us = until_us + (0 if scenario.name == ORDINARY else RECOVERY_US)
 
+    def rehearse(self, simulation: Simulation, brief: Brief, scenario: Scenario) -> None:
+        """Begins a scenario now, and has the clients report on it."""
+        self.begin(simulation, brief, scenario, simulation.now_us)
+        self.state.active[-1].is_rehearsed = True
+
     def ended(
         self, invoked: OperationEvent, outcome: str, value: Any, simulation: Simulation
     ) -> Violation | None:
@@ -98,9 +104,10 @@ class ObjectivesMet(Invariant):
             if missed := stats.missed() if is_decided else []:
                 text = " ".join([f"{self.failure}: “{_title(active)}” fails.", *missed])
                 violation = Violation(text, [one.config.id for one in generators], [])
-            if stats.scenario.name != ORDINARY:
+            if active.is_rehearsed:
                 outcome, text = _result(simulation, active) if is_over else _interim(active, missed)
-                generators[0].disk.rehearsal = {"rehearsal": outcome, "rehearsal_text": text}
+                report = {"rehearsal": outcome, "rehearsal_text": text, "rehearsal_over": is_over}
+                generators[0].disk.rehearsal = report | _count_customers(stats)
                 if is_over:
                     simulation.note(generators[0].config.id, "rehearsed", {"result": text})
             if is_over:
@@ -112,6 +119,15 @@ class ObjectivesMet(Invariant):
 
 def _title(active: ActiveScenario) -> str:
     return active.stats.scenario.title or active.stats.scenario.name
+
+
+def _count_customers(stats: ScenarioStats) -> dict[str, int]:
+    """Each request counts once. It is slow if it took longer than the scenario's p99 may be."""
+    failed = sum(stats.unserved.values())
+    answered = sum(stats.asked.values()) - failed
+    slow = sum(n for took_ms, n in stats.answers.items() if took_ms > stats.objectives.p99_ms)
+    slow = min(slow, answered)  # an incomplete answer has a latency too, and counts as failed
+    return {"rehearsal_served": answered - slow, "rehearsal_slow": slow, "rehearsal_failed": failed}
 
 
 def _show_harm(simulation: Simulation, generator: LoadGenerator) -> None:

@@ -1,0 +1,59 @@
+// @ts-check
+// The viewport of a calm board. It has no camera to move: the board lays the drawing out for its
+// width, and is as tall as the drawing. The SVG scales by itself, so it also fits a printed page.
+import { setAttribute } from "../player/dom.js";
+import { around, grown, rectOf } from "./geometry.js";
+import { arrangeInRows, countColumns } from "./rows.js";
+import { Viewport } from "./viewport.js";
+
+const MARGIN = 26;
+const ZOOM_MAX = 1.3;
+
+export class CalmViewport extends Viewport {
+  /** @param {any} editor @param {() => void} onMove */
+  constructor(editor, onMove) {
+    super(editor, onMove);
+    this.editor = editor;
+    this.scene.axis = "y";
+    this.scene.isCalm = true;
+    this.grid.remove();
+  }
+
+  get axis() {
+    return /** @type {const} */ ("y");
+  }
+
+  get roomier() {
+    return false;
+  }
+
+  get design() {
+    const { design, palette } = this.editor;
+    const columns = countColumns(this.view.w);
+    if (this.arranged?.from !== design || this.arranged?.columns !== columns) {
+      this.arranged = { from: design, columns, design: arrangeInRows(palette, design, columns) };
+      this.fit();
+    }
+    return this.arranged?.design;
+  }
+
+  fit() {
+    const { x, y, w, h } = grown(around(this.design.boxes.map(rectOf)), MARGIN);
+    const zoom = Math.min(ZOOM_MAX, this.view.w / w);
+    this.camera = { x: (this.view.w - w * zoom) / 2 - x * zoom, y: -y * zoom, zoom };
+    setAttribute(this.scene.element, "viewBox", `${x} ${y} ${w} ${h}`);
+    this.scene.element.style.maxWidth = `${w * ZOOM_MAX}px`;
+    const transform = `translate(${this.camera.x}px, ${this.camera.y}px) scale(${zoom})`;
+    this.world.style.setProperty("--camera", transform);
+  }
+
+  pan() {}
+
+  zoom() {}
+
+  /** The page scrolls instead. @param {any[]} boxes */
+  reveal(boxes) {
+    const id = this.focused?.id ?? boxes[0]?.id;
+    if (id) this.scene.find(id)?.scrollIntoView({ block: "nearest" });
+  }
+}

@@ -1,0 +1,148 @@
+// @ts-check
+// The strip of a calm board that says what a scenario is doing to the customers, and how it ended.
+// The result stays until the drawing changes.
+import { el, setText, svg } from "../player/dom.js";
+import { button } from "./buttons.js";
+import { narrate } from "./description.js";
+import { drawCustomer } from "./interiors.js";
+import { figure } from "./readings.js";
+
+/**
+ * `met` is null if the scenario was stopped. The numbers count requests, as the judge does.
+ * @typedef {{scenario: string, stopped: boolean, met: boolean | null, served: number,
+ *   slow: number, failed: number, harm: string, text: string}} Outcome
+ */
+
+const TALLIES = /** @type {const} */ ([
+  ["served", "served", "served"],
+  ["slow", "waiting", "waited too long"],
+  ["failed", "failed", "got an error"],
+]);
+
+export class Stage {
+  /** @param {any} board */
+  constructor(board) {
+    this.board = board;
+    this.title = el("b", {});
+    this.line = el("span", {});
+    this.stop = button("Stop", () => this.finish());
+    this.progress = el("progress", { max: 100, "aria-label": "Progress of the scenario" });
+    this.counts = TALLIES.map(() => el("b", {}));
+    const tallies = TALLIES.map(([, mood, words], i) => {
+      const sign = svg(
+        "svg",
+        { viewBox: "0 0 28 28", "aria-hidden": "true" },
+        drawCustomer({ mood }),
+      );
+      return el("li", {}, sign, el("span", {}, this.counts[i], ` ${words}`));
+    });
+    this.element = el(
+      "div",
+      { class: "board-stage", role: "group", "aria-label": "Scenario", hidden: true },
+      el("p", {}, this.title, " ", this.line),
+      el("ul", { "aria-label": "Customers" }, ...tallies),
+      this.stop,
+      this.progress,
+    );
+    /** @type {Outcome | null} */
+    this.outcome = null;
+    /** @type {((outcome: Outcome) => void) | null} */
+    this.resolve = null;
+  }
+
+  get isPlaying() {
+    return this.resolve !== null;
+  }
+
+  /** The customers of the whole scenario, once it has ended. */
+  get customers() {
+    if (this.isPlaying || !this.outcome) return undefined;
+    const { served, slow, failed, harm } = this.outcome;
+    return { served, waiting: slow, failed, harmed: Number(Boolean(harm)) };
+  }
+
+  /**
+   * Resolves when the scenario has ended or was stopped.
+   * @param {{name: string, title: string, seconds: number}} scenario
+   * @returns {Promise<Outcome>}
+   */
+  begin(scenario) {
+    this.scenario = scenario;
+    this.record({});
+    this.show("playing", "Starting…");
+    setText(this.title, `${scenario.title}.`);
+    this.board.editor.emit("said", `${scenario.title}. The scenario begins.`);
+    this.showProgress(0);
+    return new Promise((resolve) => {
+      this.resolve = resolve;
+    });
+  }
+
+  /** `obstacle`: why the run cannot go on for now. @param {number} share @param {string} [obstacle] */
+  showProgress(share, obstacle) {
+    const percent = Math.floor(100 * share);
+    if (percent !== this.percent) this.progress.value = percent;
+    this.percent = percent;
+    if (obstacle) setText(this.line, obstacle);
+  }
+
+  /** @param {any} readings */
+  showReadings(readings) {
+    if (!this.isPlaying) return;
+    const isDraining = Number(this.percent) >= 100;
+    const { design } = this.board.editor;
+    setText(this.line, isDraining ? "The last requests are ending…" : narrate(design, readings));
+    this.record({ ...readings.people, harm: readings.harm });
+    if (!readings.people || readings.people.rehearsal_over) this.finish();
+  }
+
+  /** @param {any} people the state of the clients' node that reports on the scenario */
+  record(people) {
+    const { rehearsal, rehearsal_over, rehearsal_text, harm = "" } = people;
+    const outcome = {
+      scenario: this.scenario?.name ?? "",
+      stopped: !rehearsal_over,
+      met: rehearsal_over ? rehearsal === "met" : null,
+      served: people.rehearsal_served ?? 0,
+      slow: people.rehearsal_slow ?? 0,
+      failed: people.rehearsal_failed ?? 0,
+      harm,
+      text: rehearsal_over ? rehearsal_text : "",
+    };
+    this.outcome = outcome;
+    for (const [i, [name]] of TALLIES.entries()) {
+      setText(this.counts[i], figure(outcome[name]));
+      this.counts[i].closest("li").classList.toggle("none", !outcome[name]);
+    }
+  }
+
+  finish() {
+    const { outcome, resolve } = this;
+    if (!outcome || !resolve) return;
+    this.resolve = null;
+    resolve(outcome);
+    if (document.activeElement === this.stop) this.board.viewport.focus();
+    if (outcome.stopped) return this.clear();
+    const result = outcome.met ? "The design survived." : "The design failed.";
+    const allowed =
+      outcome.failed + outcome.slow ? "It stayed within what this scenario allows." : "";
+    const reason = outcome.met ? allowed : outcome.text.replace(/^“.*?” failed\. /, "");
+    const counts = TALLIES.map(([name, , words]) => `${figure(outcome[name])} ${words}`);
+    this.show(outcome.met ? "met" : "missed", `${result} ${reason}`);
+    this.board.editor.emit("said", `${result} ${reason} Customers: ${counts.join(", ")}.`);
+  }
+
+  clear() {
+    this.outcome = null;
+    this.element.hidden = true;
+    this.board.element.classList.remove("playing");
+  }
+
+  /** @param {string} state @param {string} words */
+  show(state, words) {
+    this.element.hidden = false;
+    this.element.dataset.state = state;
+    this.board.element.classList.toggle("playing", state === "playing");
+    setText(this.line, words);
+  }
+}
