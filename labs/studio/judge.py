@@ -143,15 +143,13 @@ class _Judge:
         trials = self.trials
         trials.total += sum(trials.count_runs(self.design, one) for one in self.scenarios)
         trials.days = ()
-        for scenario in trials.order_scenarios(self.first):
-            self.play_scenario(scenario)
-        results = {result.name: result for result in trials.days}
+        results = {one.name: self.play_scenario(one) for one in trials.order_scenarios(self.first)}
         for scenario in self.scenarios:
             extra = sum(self.extra_dollars(scenario, one.id) for one in self.components)
             result = results[scenario.name]
             self.results.append(replace(result, hours=scenario.billed_hours(), extra_dollars=extra))
 
-    def play_scenario(self, scenario: Scenario) -> None:
+    def play_scenario(self, scenario: Scenario) -> ScenarioResult:
         """One missed run decides a scenario, so the student hears of it before the other runs."""
         trials, ended, runs = self.trials, self.trials.days, []
         for turn in range(trials.count_runs(self.design, scenario)):
@@ -162,6 +160,7 @@ class _Judge:
         result = worst.result if worst.result.met else self.with_cause(scenario, worst)
         trials.days = (*ended, result)
         self.runs += runs
+        return result
 
     def is_saved_by(self, design: Design) -> bool:
         """Whether this other design passes the worst run of each missed scenario."""
