@@ -14,7 +14,8 @@ from django.db.models import QuerySet
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import AttemptItem, State
-from academy.quizzes.schedules import closing, visibility
+from academy.quizzes.pages.available_quizzes import schedules_of
+from academy.quizzes.schedules import closing, policy, visibility
 from academy.quizzes.schedules.visibility import Use, Viewer
 from labs import clock
 from labs.catalog.studio import LAB
@@ -96,6 +97,13 @@ def why_embargoed(user: Any, slug: str) -> str:
     asking = Question.objects.filter(versions__spec__studio_brief=slug)
     uids = set(asking.values_list("uid", flat=True))
     return FOR_MARKS if Viewer(user, clock.now()).find_hidden(Use.PRACTICE, uids) else ""
+
+
+def is_graded(user: Any, slug: str) -> bool:
+    """Whether the user can still hand in a design for this brief for marks."""
+    schedules = schedules_of(user, quiz__task=f"brief {slug}")
+    is_assigned = any(policy.for_user(one, user).goes_on(policy.now()) for one in schedules)
+    return is_assigned or bool(why_embargoed(user, slug))
 
 
 def why_gallery_is_closed(user: Any, school_class: SchoolClass, slug: str) -> str:

@@ -15,6 +15,7 @@ from academy.judging import requests
 from academy.judging.models import State
 from academy.quizzes.models import AttemptItem
 from academy.site.refusals import Refused
+from academy.studio import briefs
 from academy.studio.models import Judgement
 from academy.studio.workspaces import Workspace
 from labs.catalog.studio.brief import Brief
@@ -80,9 +81,17 @@ def ask_for_advice(workspace: Workspace) -> None:
     found = newest(workspace)
     if not (found and found.verdict.get("days") and is_current(found, workspace)):
         raise Refused("Ask the judge for a verdict on this drawing first.")
+    if is_remedy_withheld(found, workspace):
+        raise Refused("The judge suggests no remedy while this brief is graded.")
     if not found.is_open and not found.advice:
         found.state = State.WAITING
         requests.ask(found)
+
+
+def is_remedy_withheld(judgement: Judgement, workspace: Workspace) -> bool:
+    """A remedy is a whole solution, which would earn the mark for the student."""
+    is_missed = judgement.verdict.get("met") is False
+    return is_missed and briefs.is_graded(workspace.user, workspace.design.slug)
 
 
 def is_current(judgement: Judgement, workspace: Workspace) -> bool:

@@ -145,7 +145,12 @@ def sharing_context(request: HttpRequest, workspace: Workspace) -> dict[str, Any
 def judgement_context(workspace: Workspace) -> dict[str, Any]:
     found = judgements.newest(workspace)
     is_earlier = found and found.conditions != judgements.conditions(workspace.judged_brief)
-    return {"workspace": workspace, "judgement": found, "by_earlier_rules": is_earlier}
+    return {
+        "workspace": workspace,
+        "judgement": found,
+        "by_earlier_rules": is_earlier,
+        "is_remedy_withheld": found and judgements.is_remedy_withheld(found, workspace),
+    }
 
 
 @require_safe

@@ -14,12 +14,13 @@ from typing import Any
 from msgspec.structs import replace
 
 from labs.catalog.studio.brief import Brief, Scenario
-from labs.catalog.studio.design import Component, Design
+from labs.catalog.studio.design import Change, Component, Design, changed
 from labs.catalog.studio.meter import ITEMS
 from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.engine.faults import words
 from labs.studio import explanations
 from labs.studio.judge import WITHOUT_CACHE_ASIDE, as_judged, judge, turn_off_cache_aside
+from labs.studio.problems import problems
 from labs.studio.repairs import describe_changes, list_repairs
 from labs.studio.scenario_run import ScenarioRun
 from labs.studio.trials import Trials
@@ -52,13 +53,15 @@ def advise(
 def _repair(trials: Trials, design: Design, verdict: DesignVerdict) -> Advice:
     """If some scenario stays missed, the advice goes as far as it helps and breaks nothing."""
     missed = [day.name for day in verdict.days if not day.met]
-    tried, trials.total = [design], STEPS_MAX
+    tried, miss, trials.total = [design], None, STEPS_MAX
     while len(tried) <= STEPS_MAX and (miss := _find_miss(trials, tried[-1], missed)):
         repaired = _take_step(trials, tried, *miss)
         if repaired is None:
             break
         tried.append(repaired)
         trials.done += 1
+    if miss is None and tried[2:]:
+        tried.append(_undo_needless(trials, design, tried[-1], missed))
     for repaired in reversed(tried[1:]):
         result = _judge_again(trials, repaired)
         still = {day.name for day in result.days if not day.met}
@@ -66,6 +69,26 @@ def _repair(trials: Trials, design: Design, verdict: DesignVerdict) -> Advice:
             steps = tuple(describe_changes(design, repaired))
             return Advice(text=_summarise(result), steps=steps, design=repaired)
     return Advice(text=NOT_FOUND)
+
+
+def _undo_needless(trials: Trials, drawn: Design, repaired: Design, first: list[str]) -> Design:
+    """A later step can make an earlier one needless. The key and the single layer of retries stay,
+    since a design can pass without them by luck.
+    """
+    boxes, wires = ({one.id: one for one in some} for some in (repaired.boxes, repaired.wires))
+    undos = [
+        Change(boxes=(one,)) for one in drawn.boxes if one.part != "people" and one != boxes[one.id]
+    ]
+    for one in drawn.wires:
+        now = wires[one.id]
+        if one != now == replace(one, settings=now.settings) and one["attempts"] <= now["attempts"]:
+            undos.append(Change(wires=(one,)))
+    for undo in undos:
+        simpler = changed(repaired, undo)
+        can_work = not any(problem.blocks for problem in problems(simpler, trials.brief))
+        if can_work and not _find_miss(trials, simpler, first):
+            repaired = simpler
+    return repaired
 
 
 def _find_miss(

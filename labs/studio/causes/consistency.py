@@ -144,6 +144,9 @@ def _propose_majority(run: Evidence, leader: Component, text: str) -> Suspect:
         third = min(free, key=lambda name: regions.one_way_us(leader.region, name))
         fixed = fixed.having(witness=third)
         remedies.append(f"a witness in {regions.PLACES[third][0]}")
+        elsewhere = len(run.servers[leader.id][0].config.group) - 1 - leader["replicas"]
+        if leader["replicas"] >= elsewhere:  # its own region would still hold half of the votes
+            fixed = fixed.having(replicas=elsewhere - 1)
     elif 2 * most >= votes:
         fixed = replace(fixed, zones=ZONES) if field == "zone" else fixed
         fixed = fixed.having(replicas=2, witness=NONE)

@@ -3,6 +3,7 @@
 import json
 import re
 from datetime import timedelta
+from decimal import Decimal
 from importlib import import_module
 
 import pytest
@@ -15,6 +16,8 @@ from academy.accounts import guests
 from academy.classes.models import Membership
 from academy.jobs import worker
 from academy.jobs.models import Job
+from academy.quiz_management import scheduling
+from academy.quizzes.models import QuizSchedule
 from academy.runtime.log_masking import masked
 from academy.studio import drafts, estimates, files, jobs, judgements, passes, urls
 from academy.studio.models import Design, Exhibit, Judgement
@@ -26,6 +29,8 @@ from labs.replay import sweeps
 from labs.runs import files as run_files
 from labs.studio import library
 from labs.studio.verdict import modernise
+from lessons.content.route_lines import Line
+from lessons.item_bank import task_quizzes
 from lessons.publishing import revisions
 from tests.exercise_cases import play
 from tests.quiz_source import quiz_of
@@ -388,3 +393,15 @@ def test_a_link_shows_the_verdict_while_it_is_that_of_the_drawing(hers, client):
     assert "<dd>25 %</dd>" in page and "Suggest a remedy" not in page
     send(hers, f"{url}save/", design=STRONG, revision=1)
     assert "<dd>25 %</dd>" not in client.get(link).text
+
+
+def test_no_remedy_is_given_while_the_brief_is_graded(hers, taught, alice):
+    url = drawn(hers, brief="shop")
+    hers.post(f"{url}judge/")
+    Judgement.objects.update(state="done", verdict=EARLIER_VERDICT)
+    quiz = task_quizzes.publish_quiz(Line("brief", "shop"))
+    scheduling.set_quiz(taught(alice), quiz, rules={}, points=Decimal(4), weight=Decimal(1))
+    assert "Suggest a remedy" not in hers.post(f"{url}judge/", {"advise": 1}).text
+    assert not Judgement.objects.get().is_open
+    QuizSchedule.objects.update(closes_at=timezone.now() - timedelta(days=1))
+    assert "Suggest a remedy" in hers.get(url).text
