@@ -429,6 +429,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "achievements": partial(simple, "exercises.Achievement", "user"),
     "designs": partial(simple, "studio.Design", "user"),
     "judgements": judgements,
+    "shop_decisions": partial(simple, "studio.Decision", "user"),
     "briefs_passed": partial(simple, "studio.FirstPass", "user"),
     "exhibits": partial(simple, "studio.Exhibit", "user"),
     "shifts": shifts,

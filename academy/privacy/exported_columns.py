@@ -427,8 +427,11 @@ SHAPES: dict[str, ExportedColumns] = {
         left=dict.fromkeys(("id", "readings", "replays", "error"), OURS)
         | {"night": "has the hidden cause"},
     ),
+    "studio.Decision": ExportedColumns(
+        told=("slug", "choice", "cost", "saved_at"), left={"id": OURS}
+    ),
     "studio.Design": ExportedColumns(
-        told=("name", "slug", "drawing", "estimate", "saved_at"),
+        told=("name", "slug", "drawing", "estimate", "saved_at", "is_chapter"),
         left={"id": OURS, "revision": OURS, "share_key": OPENS},
     ),
     "studio.Exhibit": ExportedColumns(

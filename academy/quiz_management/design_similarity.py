@@ -6,6 +6,8 @@ the author's arbitrary choices do: the ids in the file, the names, and the finel
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from labs.catalog.studio.design import Component, Design, Wire
 from labs.catalog.studio.free_play import FIRST_DESIGN
 
@@ -15,10 +17,13 @@ CHOICES_MIN = 6
 DICTATED = frozenset({"machines", "replicas", "shards", "ttl_s", "attempts", "requests"})
 
 
-def is_copy(design: Design, reference: Design) -> bool:
+def is_copy(design: Design, reference: Design, handed_out: Sequence[Design] = ()) -> bool:
+    """What the reference shares with a design that was `handed_out` does not count."""
     wires = collect_wire_ids(design) & collect_wire_ids(reference)
+    wires = wires.difference(*map(collect_wire_ids, handed_out))
     is_imported = len(wires) >= WIRES_MIN and not wires <= collect_wire_ids(FIRST_DESIGN)
     choices = collect_choices(design) & collect_choices(reference)
+    choices = choices.difference(*map(collect_choices, handed_out))
     return is_imported or len(choices) >= CHOICES_MIN
 
 

@@ -9,9 +9,10 @@ from typing import Any
 from django.db.models import Q
 
 from academy.quiz_management import code_similarity, design_similarity
-from labs.catalog.studio.design import read_design
+from labs.catalog.studio.brief import Brief
+from labs.catalog.studio.design import Design, read_design
 from labs.exercises import registry, solutions
-from labs.studio import library
+from labs.studio import ladder, library
 from lessons.models import Question, Quiz
 from lessons.questions.model import Program
 from lessons.questions.programs import Programs
@@ -53,4 +54,14 @@ def fingerprint_references(slug: str, starter: str) -> list[code_similarity.Fing
 def is_reference_design(slug: str, drawing: Any) -> bool:
     if not drawing or slug not in library.briefs():
         return False
-    return design_similarity.is_copy(read_design(drawing), library.reference(slug))
+    handed_out = list_handed_out(library.briefs()[slug])
+    return design_similarity.is_copy(read_design(drawing), library.reference(slug), handed_out)
+
+
+def list_handed_out(brief: Brief) -> list[Design]:
+    """For a chapter of the shop: its start, and our designs of the earlier chapters."""
+    if not brief.chapter:
+        return []
+    earlier = [ladder.read_solution(one.slug) for one in ladder.list_earlier(brief)]
+    shown = [design for one in earlier for design in (one.design, one.alternative)]
+    return [library.starter(brief), *shown]

@@ -19,6 +19,7 @@ from academy.accounts.guests import ensure_user
 from academy.judging import requests
 from academy.site.refusals import Refused
 from academy.studio import briefs, drafts, estimates, files, gallery_entries, judgements, views
+from academy.studio.chapters import pages as chapter_pages
 from academy.studio.models import NAME_MAX, Design, Judgement
 from academy.studio.workspaces import View, Workspace, in_workspace
 from academy.web.save_order import OVERTAKEN, read_order
@@ -56,6 +57,8 @@ def check_no_answer(workspace: Workspace) -> None:
 @tells_refusal
 def create(request: HttpRequest) -> HttpResponse:
     brief = views.task_or_404(request, request.POST.get("brief") or FREE_PLAY.slug).brief
+    if brief.chapter:
+        return chapter_pages.begin(request, brief)
     starter = plain(library.starter(brief))
     return redirect(drafts.create(ensure_user(request), brief.title, brief.slug, starter))
 

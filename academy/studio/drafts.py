@@ -21,14 +21,15 @@ from academy.studio.workspaces import Workspace
 from labs.catalog.studio.design import plain
 from labs.studio import library
 
-DESIGNS_MAX = 200  # of one user
+DESIGNS_MAX = 200  # of one user, besides the chapters of their shop
 
 
 @transaction.atomic
 def create(user: Any, name: str, slug: str, drawing: dict[str, Any], **more: Any) -> Design:
     """A name that the user has already gets a number. Raises Refused."""
     lock_user(user.pk)
-    taken = list(Design.objects.filter(user=user, item=None).values_list("name", flat=True))
+    own = Design.objects.filter(user=user, item=None, is_chapter=False)
+    taken = list(own.values_list("name", flat=True))
     if len(taken) >= DESIGNS_MAX:
         raise Refused(f"You have {DESIGNS_MAX} designs, which is the limit. Delete some of them.")
     names = [name[:NAME_MAX], *(f"{name[: NAME_MAX - 6]} ({n + 2})" for n in range(len(taken)))]
@@ -46,7 +47,8 @@ def save(
     has ended.
     """
     if item := workspace.design.item:
-        blank = drawing == plain(library.starter(workspace.task.brief))
+        brief = workspace.task.brief  # a chapter's start is a whole design, so it is an answer
+        blank = not brief.chapter and drawing == plain(library.starter(brief))
         sent = identify(fields or {}, None if blank else drawing, revision)
         return lifecycle.save(item.attempt_id, workspace.user, item.slot, sent).draft_rev
     row = Design.objects.filter(pk=workspace.design.pk)

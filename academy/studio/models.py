@@ -13,6 +13,7 @@ from django.utils import timezone
 from academy.judging.models import OPEN, JudgeRequest
 
 NAME_MAX = 80
+SENTENCE_MAX = 400
 
 
 class Drawn(models.Model):
@@ -38,6 +39,7 @@ class Design(Drawn):
     estimate = models.JSONField(default=dict)  # the fields of the sheet, as they were typed
     share_key = models.CharField(max_length=32, unique=True, null=True, editable=False)
     saved_at = models.DateTimeField(default=timezone.now)
+    is_chapter = models.BooleanField(db_default=False, default=False)  # of the user's shop
 
     class Meta:
         ordering = ["-saved_at"]
@@ -121,3 +123,22 @@ class FirstPass(Drawn):
 
     def __str__(self) -> str:
         return f"The first pass of {self.slug}"
+
+
+class Decision(models.Model):
+    """What a student decided in a chapter of their shop, and what it costs. Nothing marks it.
+
+    A guest who logs in can bring a second one for the same chapter, and then the newer is shown.
+    """
+
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
+    slug = models.CharField(max_length=40)  # of the brief
+    choice = models.CharField(max_length=SENTENCE_MAX, blank=True)
+    cost = models.CharField(max_length=SENTENCE_MAX, blank=True)
+    saved_at = models.DateTimeField(default=timezone.now)
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"A decision in {self.slug}"

@@ -1,6 +1,7 @@
 from django.urls import include, path
 
 from academy.studio import actions, board, gallery_views, views, watching, workspaces
+from academy.studio.chapters import views as chapters
 
 app_name = "studio"
 
@@ -25,6 +26,10 @@ changing = [
 urlpatterns = [
     path("studio/", views.studio, name="studio"),
     path("studio/briefs/<slug:slug>/", views.brief, name="brief"),
+    path("studio/shop/", chapters.overview, name="shop"),
+    path("studio/shop/document/", chapters.document, name="document"),
+    path("studio/shop/document/download/", chapters.download_document, name="download_document"),
+    path("studio/shop/<slug:slug>/compare/", chapters.compare, name="compare"),
     path("studio/import/", actions.import_file, name="import"),
     path("studio/designs/", actions.create, name="create"),
     path(

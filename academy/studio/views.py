@@ -18,6 +18,7 @@ from academy.quizzes.pages import assignments
 from academy.quizzes.pages.attempts import asks
 from academy.quizzes.pages.drafts import item_of
 from academy.studio import board, briefs, estimates, gallery_entries, judgements, passes
+from academy.studio.chapters import pages as chapter_pages
 from academy.studio.models import Design, Judgement
 from academy.studio.workspaces import Workspace, in_workspace
 from labs.pages.cards import Card, in_course_order
@@ -29,8 +30,10 @@ def studio(request: HttpRequest) -> HttpResponse:
     tasks = briefs.offered(request.user)
     designs, passed = listed(request.user, tasks), passes.list_passed(request.user)
     page = {
-        "cards": in_course_order(card(task, designs, passed) for task in tasks.values()),
-        "designs": [row for row in designs if row[0].item_id is None],
+        "cards": in_course_order(
+            card(task, designs, passed) for task in tasks.values() if not task.brief.chapter
+        ),
+        "designs": [row for row in designs if row[0].item_id is None and not row[0].is_chapter],
         "enrolments": gallery_entries.enrolments_of(request.user),
     }
     return render(request, "studio/studio.html", page)
@@ -70,6 +73,8 @@ def brief(request: HttpRequest, slug: str) -> HttpResponse:
     task = task_or_404(request, slug)
     if graded := assignments.divert(request, "brief", slug):
         return graded
+    if task.brief.chapter:
+        return chapter_pages.show_opening(request, task.brief)
     page = {
         "task": task,
         "designs": listed(request.user, {slug: task}, slug=slug, item=None),
@@ -130,6 +135,8 @@ def design(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     elif found.item is None:
         shared = judgements.newest(workspace)
         page["shared_verdict"] = shared and shared.drawing == workspace.drawing and shared.verdict
+    if chapter_pages.has_chapter_page(request, workspace):
+        return chapter_pages.show_design(request, workspace, page)
     return render(request, "studio/design.html", page | {"board": board.data(workspace)})
 
 

@@ -20,6 +20,7 @@ from academy.quizzes.pages.lost_session import LoginNeeded
 from academy.quizzes.schedules import visibility
 from academy.site.refusals import Refused
 from academy.studio import briefs
+from academy.studio.chapters.shops import find_start
 from academy.studio.models import Design
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import plain
@@ -54,8 +55,13 @@ class Workspace:
     @property
     def drawing(self) -> dict[str, Any]:
         if item := self.design.item:
-            return item.draft or plain(library.starter(self.task.brief))
+            return item.draft or self.start
         return self.design.drawing
+
+    @cached_property
+    def start(self) -> dict[str, Any]:
+        brief = self.task.brief
+        return plain(find_start(self.user, brief.slug) or library.starter(brief))
 
     @property
     def revision(self) -> int:
@@ -125,11 +131,13 @@ def move_to_reopened(sender: Any, items: dict[int, int], **kwargs: Any) -> None:
 
 
 def find_practice(user: Any, slug: str) -> Work | None:
-    """For `assignments.PRACTICE_WORK`."""
+    """For `assignments.PRACTICE_WORK`. A chapter that is not begun has the shop as it arrives."""
     own = Design.objects.filter(user=user, slug=slug, item=None)
     drawn = own.exclude(drawing=plain(library.starter(library.briefs()[slug])))
-    newest = drawn.order_by("saved_at").last()
-    return Work(saved_at=newest.saved_at, answer=newest.drawing) if newest else None
+    if newest := drawn.order_by("saved_at").last():
+        return Work(saved_at=newest.saved_at, answer=newest.drawing)
+    start = find_start(user, slug)
+    return start and Work(saved_at=user.date_joined, answer=plain(start))
 
 
 def in_workspace(view: View) -> View:

@@ -45,6 +45,13 @@ def show_brief(task: Task, notices: Notices | None = None, slot: int = 0) -> dic
 
 
 @register.simple_tag
+def show_prompt(task: Task, notices: Notices | None, slot: int) -> str:
+    """The text of the question that asks for a brief, with the corrections in `notices`."""
+    prompt = (notices or Notices()).render_prompt(slot, task.prompt_html)
+    return format_html('<div data-prompt="{}">{}</div>', slot, prompt)
+
+
+@register.simple_tag
 def way_to_studio(user: Any, lab: str, place: str) -> str:
     """For the pages of runs: a link to the user's design that a run was started from."""
     if lab != LAB.slug:

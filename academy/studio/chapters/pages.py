@@ -1,0 +1,85 @@
+"""The page of a chapter, before it is begun and with the student's design."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+
+from academy.accounts.guests import ensure_user
+from academy.site.refusals import Refused
+from academy.studio import board, judgements
+from academy.studio.chapters import designs
+from academy.studio.chapters.changes import list_changes
+from academy.studio.chapters.shops import Chapter, Shop, read_shop
+from academy.studio.models import SENTENCE_MAX
+from academy.studio.workspaces import Workspace
+from labs.catalog.studio.brief import Brief
+from labs.catalog.studio.design import plain, read_design
+from labs.studio.shop import list_open
+
+TEMPLATE = "studio/chapters/chapter.html"
+WORKBENCH = "workbench"  # in the query of a chapter's design: show it in the studio's own page
+
+
+def read_chapter(request: HttpRequest, slug: str) -> tuple[Shop, Chapter]:
+    shop = read_shop(request.user)
+    if chapter := shop.find(slug):
+        return shop, chapter
+    raise Http404("The shop has no such chapter.")
+
+
+def describe_place(shop: Shop, chapter: Chapter) -> dict[str, Any]:
+    return {
+        "shop": shop,
+        "chapter": chapter,
+        "brief": chapter.brief,
+        "previous": shop.find_previous(chapter),
+        "following": shop.find_next(chapter),
+        "sentence_max": SENTENCE_MAX,
+    }
+
+
+def show_opening(request: HttpRequest, brief: Brief) -> HttpResponse:
+    """The story and the design that it will happen to, or the chapter's design if it is begun."""
+    if design := designs.find_design(request.user, brief.slug):
+        return redirect(design)
+    shop, chapter = read_chapter(request, brief.slug)
+    picture = board.picture("Your shop", plain(shop.find_start(chapter)), brief)
+    return render(request, TEMPLATE, describe_place(shop, chapter) | {"board": board.calm(picture)})
+
+
+def begin(request: HttpRequest, brief: Brief) -> HttpResponse:
+    """The judge tries the design as it arrives, because one that already survives has passed."""
+    design, is_new = designs.begin_chapter(ensure_user(request), brief)
+    url = design.get_absolute_url()
+    if is_new:
+        with suppress(Refused):  # the student can ask when the queue has room
+            judgements.ask(Workspace(design.user, design, url, is_own=True))
+    return redirect(f"{url}#watch")
+
+
+def has_chapter_page(request: HttpRequest, workspace: Workspace) -> bool:
+    """Copies of a chapter's design, and answers that are over, open in the studio."""
+    design = workspace.design
+    is_chapter = design.is_chapter or (design.item and workspace.task.brief.chapter)
+    return bool(is_chapter and workspace.can_change and WORKBENCH not in request.GET)
+
+
+def show_design(request: HttpRequest, workspace: Workspace, page: dict[str, Any]) -> HttpResponse:
+    """`page` is the context of the studio's own page."""
+    shop, chapter = read_chapter(request, workspace.design.slug)
+    brief, previous = workspace.task.brief, shop.find_previous(chapter)
+    own, ours = shop.find_own_start(chapter), shop.find_our_start(chapter)
+    opened = list_open(brief), list_open(previous.brief) if previous else None
+    is_untouched = read_design(workspace.drawing) == own
+    more = {
+        "brief": brief,
+        "board": board.calm(board.data(workspace), *opened),
+        "starts": {"own": own and plain(own), "ours": ours and plain(ours)},
+        "is_untouched": is_untouched,
+        "head_start": list_changes(ours, own) if is_untouched and own and ours else [],
+    }
+    return render(request, TEMPLATE, page | describe_place(shop, chapter) | more)

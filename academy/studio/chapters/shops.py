@@ -1,0 +1,118 @@
+"""One student's shop: the state of each chapter, and the design that a chapter starts from."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from django.urls import reverse
+
+from academy.studio.chapters.withholding import list_graded
+from academy.studio.models import Decision, FirstPass
+from labs.catalog.studio.brief import Brief
+from labs.catalog.studio.design import Design, read_design
+from labs.studio.shop import carry, list_chapters, make_start
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Chapter:
+    """`is_withheld`: our design of it must not be shown. That design also answers every earlier
+    chapter, so it is withheld while this chapter or an earlier one `is_graded`.
+    """
+
+    number: int  # from 1
+    brief: Brief
+    passed: FirstPass | None
+    decision: Decision | None
+    is_graded: bool
+    is_withheld: bool
+
+    @property
+    def url(self) -> str:
+        return reverse("studio:brief", args=[self.brief.slug])
+
+
+@dataclass(frozen=True, slots=True)
+class Shop:
+    chapters: tuple[Chapter, ...]
+
+    @property
+    def passed(self) -> list[Chapter]:
+        return [chapter for chapter in self.chapters if chapter.passed]
+
+    @property
+    def newest(self) -> Chapter | None:
+        """The last chapter that is passed, whose design is the shop as it stands."""
+        return next(reversed(self.passed), None)
+
+    @property
+    def upcoming(self) -> Chapter | None:
+        return self.find_next(self.newest) if self.newest else self.chapters[0]
+
+    def find(self, slug: str) -> Chapter | None:
+        return next((one for one in self.chapters if one.brief.slug == slug), None)
+
+    def find_next(self, chapter: Chapter) -> Chapter | None:
+        return next(iter(self.chapters[chapter.number :]), None)
+
+    def find_previous(self, chapter: Chapter) -> Chapter | None:
+        return self.chapters[chapter.number - 2] if chapter.number > 1 else None
+
+    def find_own_start(self, chapter: Chapter) -> Design | None:
+        """The student's design of the previous chapter as it arrives, if they have passed that."""
+        previous = self.find_previous(chapter)
+        if previous is None or previous.passed is None:
+            return None
+        return carry(read_design(previous.passed.drawing), chapter.brief)
+
+    def find_our_start(self, chapter: Chapter) -> Design | None:
+        """Our design of the previous chapter as it arrives, unless that is withheld."""
+        previous = self.find_previous(chapter)
+        return None if previous and previous.is_withheld else make_start(chapter.brief)
+
+    def find_start(self, chapter: Chapter) -> Design:
+        """The student's own design or else ours. If there is neither, it is the latest design
+        that they may have, carried through the chapters since.
+        """
+        if start := self.find_own_start(chapter) or self.find_our_start(chapter):
+            return start
+        return carry(self.find_start(self.chapters[chapter.number - 2]), chapter.brief)
+
+
+def read_shop(user: Any) -> Shop:
+    briefs = list_chapters()
+    own = {"user": user.pk, "slug__in": [brief.slug for brief in briefs]}
+    passes = index_by_slug(FirstPass.objects.filter(**own))
+    decisions = index_by_slug(Decision.objects.filter(**own).order_by("saved_at"))
+    graded = list_graded(user)
+    return Shop(
+        tuple(
+            Chapter(
+                number=number,
+                brief=brief,
+                passed=passes.get(brief.slug),
+                decision=decisions.get(brief.slug),
+                is_graded=brief.slug in graded,
+                is_withheld=any(one.slug in graded for one in briefs[:number]),
+            )
+            for number, brief in enumerate(briefs, start=1)
+        )
+    )
+
+
+def index_by_slug(rows: Iterable[Any]) -> dict[str, Any]:
+    return {row.slug: row for row in rows}
+
+
+def is_chapter(slug: str) -> bool:
+    return any(brief.slug == slug for brief in list_chapters())
+
+
+def find_start(user: Any, slug: str) -> Design | None:
+    """What is on this user's board at first. None if the slug is no chapter's."""
+    if not is_chapter(slug):
+        return None
+    shop = read_shop(user)
+    chapter = shop.find(slug)
+    return chapter and shop.find_start(chapter)

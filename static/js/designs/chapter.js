@@ -1,0 +1,96 @@
+// @ts-check
+// A chapter of the shop. Its trouble plays first, and the task appears when that has ended. The
+// page's one button asks the judge, and plays the trouble on the new design meanwhile.
+
+import { setText } from "../../player/dom.js";
+import { startCountdown } from "../quiz/countdown.js";
+import { followVerdicts, saveBeforeLeaving } from "./board_page.js";
+
+/** @typedef {import("./board_page.js").Board} Board */
+
+const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+const [work, passed, judgement, stage] = ["work", "passed", "judgement", "stage"].map(byId);
+const board = /** @type {Board} */ (document.querySelector("studio-board"));
+const trouble = work.dataset.trouble ?? "";
+const starts = JSON.parse(byId("starts").textContent ?? "");
+const { save, report } = saveBeforeLeaving(() => board.save(), "main a[href]:not([data-ask])");
+let runsPlaying = 0; // a new run begins before the one that it stops has ended
+/** @type {HTMLElement | null} What to show when the run has ended. */
+let awaited = null;
+
+/**
+ * @param {string} scenario
+ * @param {{seed?: number, turn?: number}} [run]
+ */
+async function play(scenario, run) {
+  await customElements.whenDefined("studio-board");
+  runsPlaying += 1;
+  try {
+    await board.play(scenario, run);
+  } catch (error) {
+    report(`The run could not be played. ${/** @type {Error} */ (error).message}`);
+  }
+  runsPlaying -= 1;
+  showAwaited();
+}
+
+function showAwaited() {
+  if (!awaited || runsPlaying) return;
+  const heading = awaited.querySelector("h2");
+  heading?.focus({ preventScroll: true });
+  awaited.scrollIntoView({ block: "nearest" });
+  awaited = null;
+}
+
+async function playOpening() {
+  history.replaceState(null, "", location.pathname + location.search);
+  work.hidden = true;
+  await play(trouble);
+  work.hidden = false;
+  awaited = passed.hidden ? byId("task") : passed;
+  showAwaited();
+}
+
+function showHint() {
+  const [next, ...later] = byId("hints").querySelectorAll(/** @type {"li"} */ ("li[hidden]"));
+  next.hidden = false;
+  next.focus();
+  byId("hint").hidden = later.length === 0;
+  setText(byId("hint"), later.length === 1 ? "Show me the moves" : "Give me another hint");
+}
+
+/** @param {{mark_percent?: number} | null} verdict */
+function showPass(verdict) {
+  if (verdict?.mark_percent !== 100) return;
+  if (passed.hidden || awaited === judgement) awaited = passed;
+  passed.hidden = false;
+  if (!work.hidden) showAwaited();
+}
+
+followVerdicts(board, (verdict, isCurrent) => showPass(isCurrent ? verdict : null));
+board.addEventListener("design-edited", () => byId("head-start")?.remove());
+byId("hint")?.addEventListener("click", showHint);
+byId("ask-judge").addEventListener("htmx:beforeRequest", () => {
+  awaited = judgement;
+  play(trouble);
+});
+work.addEventListener("click", ({ target }) => {
+  const { play: scenario, start } = /** @type {HTMLElement} */ (target).dataset;
+  if (scenario) play(scenario);
+  if (start) {
+    board.editor?.commit(starts[start], "The design is replaced. Undo brings yours back.");
+    stage.scrollIntoView({ block: "nearest" });
+  }
+});
+judgement.addEventListener("submit", (event) => {
+  const { day, seed, turn } = /** @type {HTMLElement} */ (event.target).dataset;
+  if (!day) return;
+  event.preventDefault();
+  awaited = judgement;
+  play(day, { seed: Number(seed), turn: Number(turn) });
+});
+startCountdown(document.querySelector("[data-clock]"), async () => {
+  await save();
+  location.assign(/** @type {HTMLAnchorElement} */ (byId("to-quiz")).href);
+});
+if (location.hash === "#watch") playOpening();

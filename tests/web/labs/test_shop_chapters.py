@@ -1,0 +1,224 @@
+"""A student's shop: how a design gets through the chapters, and what is withheld on the way."""
+
+import json
+import re
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+from msgspec.structs import replace
+
+from academy.accounts import guests
+from academy.quiz_management import graded_items, public_solutions
+from academy.quizzes.models import QuizSchedule
+from academy.studio import drafts
+from academy.studio.chapters.changes import list_changes
+from academy.studio.models import Decision, Design, FirstPass
+from labs.catalog.studio.design import Change, changed, plain
+from labs.studio import library
+from labs.studio.shop import list_chapters, make_start, read_solution
+from lessons.content.route_lines import Line
+from lessons.publishing import revisions
+from tests.quiz_source import quiz_of
+from tests.studio_cases import EARLIER_VERDICT, drawing, judge_all, pass_brief, send
+
+pytestmark = pytest.mark.django_db
+HER_NAME = "Teapot <b>"
+DOCUMENTS = ("/studio/shop/document/", "/studio/shop/document/download/")
+
+
+@pytest.fixture
+def hers(as_user, alice):
+    return as_user(alice)
+
+
+def rename_shop(design, name=HER_NAME):
+    shop = next(one for one in design.boxes if one.id == "shop")
+    return plain(changed(design, Change(boxes=(replace(shop, name=name),))))
+
+
+def pass_chapter(user, slug, design=None):
+    own = rename_shop(design or library.reference(slug))
+    return pass_brief(user, slug, drawing=own, verdict=EARLIER_VERDICT | {"mark_percent": 100})
+
+
+def begin(client, slug):
+    return client.post("/studio/designs/", {"brief": slug}).url.partition("#")[0]
+
+
+def read_scripts(page):
+    found = re.findall(r'<script[^>]*application/json">(.*?)</script>', page.text, re.S)
+    return [json.loads(text) for text in found]
+
+
+def read_board(page):
+    return next(one["design"] for one in read_scripts(page) if "palette" in one)
+
+
+def read_starts(page):
+    return next(one for one in read_scripts(page) if "ours" in one)
+
+
+def list_parts(design):
+    return {box["part"] for box in design["boxes"]}
+
+
+def grade(school, slug):
+    due = timezone.now() + timedelta(days=7)
+    return graded_items.grade(school, Line("brief", slug), due_at=due)
+
+
+@pytest.mark.quick
+def test_a_visitor_repairs_the_first_chapter_and_takes_their_design_into_the_second(client):
+    assert "See what happens" in client.get("/studio/briefs/shop-0/").text
+    url = begin(client, "shop-0")
+    judge_all()
+    assert "Missed:" in client.get(url).text
+    assert client.get("/studio/shop/shop-0/compare/").url == "/studio/briefs/shop-0/"
+
+    repaired = rename_shop(library.reference("shop-0"))
+    send(client, f"{url}save/", design=repaired, revision=0)
+    client.post(f"{url}judge/")
+    judge_all()
+    compared = client.get("/studio/shop/shop-0/compare/")
+    solution = read_solution("shop-0")
+    shown = [one["design"] for one in read_scripts(compared) if "palette" in one]
+    assert shown == [repaired, plain(solution.design), plain(solution.alternative)]
+
+    second = client.get(begin(client, "shop-1"))
+    assert HER_NAME in [box["name"] for box in read_board(second)["boxes"]]
+    assert read_starts(second)["ours"] == plain(make_start(list_chapters()[1]))
+
+
+def test_anybody_can_join_at_any_chapter_with_our_design(client):
+    for brief in list_chapters():
+        page = client.get(f"/studio/briefs/{brief.slug}/")
+        assert read_board(page) == plain(make_start(brief))
+    assert not Design.objects.exists()
+
+
+def test_a_design_that_already_survives_has_passed_and_is_told_why(hers, alice):
+    pass_chapter(alice, "shop-0", library.reference("shop-1"))
+    url = begin(hers, "shop-1")
+    judge_all()
+    assert FirstPass.objects.filter(slug="shop-1").exists()
+    assert re.search(r"nothing to repair.*<li>Added Cache", hers.get(url).text, re.S)
+
+
+def test_a_chapter_keeps_one_design_outside_the_limit(hers, alice, monkeypatch):
+    monkeypatch.setattr(drafts, "DESIGNS_MAX", 1)
+    url = begin(hers, "shop-1")
+    hers.post("/studio/designs/")
+    begin(hers, "shop-2")
+    assert Design.objects.count() == 3
+    before = read_board(hers.get(url))
+    pass_chapter(alice, "shop-0")
+    assert begin(hers, "shop-1") == hers.get("/studio/briefs/shop-1/").url == url
+    assert read_board(hers.get(url)) == before
+
+
+def test_a_guest_who_logs_in_loses_no_chapter(hers, alice, as_user):
+    guest = guests.new_guest()
+    theirs = as_user(guest)
+    urls = {}
+    for client, name in ((hers, "account"), (theirs, "guest")):
+        urls[name] = begin(client, "shop-0")
+        edited = rename_shop(library.reference("shop-0"), name)
+        send(client, f"{urls[name]}save/", design=edited, revision=0)
+    worked_on = begin(hers, "shop-2")
+    send(hers, f"{worked_on}save/", design=rename_shop(library.reference("shop-2")), revision=0)
+    begin(theirs, "shop-2")  # later, but not edited
+    pass_chapter(guest, "shop-0")
+    theirs.post("/studio/shop/shop-0/compare/", {"choice": "Two machines."})
+
+    guests.adopt(guest, alice)
+    assert hers.get("/studio/briefs/shop-0/").url == urls["guest"]
+    assert hers.get("/studio/briefs/shop-2/").url == worked_on
+    assert urls["account"] in hers.get("/studio/").text
+    assert "Two machines." in hers.get(DOCUMENTS[0]).text
+
+
+def test_a_graded_chapter_withholds_our_designs_of_it_and_of_later_ones(hers, alice, taught):
+    schedule = grade(taught(alice), "shop-1")
+    for slug in ("shop-0", "shop-3"):
+        pass_chapter(alice, slug, library.reference("shop-0"))
+    assert "Another design" in hers.get("/studio/shop/shop-0/compare/").text
+    addresses = ["/studio/shop/shop-3/compare/", "/studio/briefs/shop-3/", *DOCUMENTS]
+    assert "Give me a hint" not in hers.get(begin(hers, "shop-1")).text
+    addresses.append(later := begin(hers, "shop-2"))
+    assert read_starts(hers.get(later))["ours"] is None
+    for address in addresses:
+        page = hers.get(address)
+        assert page.status_code == 200
+        assert not re.search(r'"part": "cache"|Removed Cache', page.text), address
+
+    QuizSchedule.objects.filter(pk=schedule.pk).update(closes_at=timezone.now(), due_at=None)
+    assert "cache" in list_parts(read_starts(hers.get(later))["ours"])
+    assert "Another design" in hers.get("/studio/shop/shop-3/compare/").text
+
+
+def test_a_chapter_in_a_quiz_for_marks_withholds_ours_from_everybody(
+    client, lesson_source, taught, alice
+):
+    question = ":::{question} q-shop\n:type: design\n:points: 1\n:concepts: majority\n"
+    question += ":brief: shop-1\nRepair it.\n:::\n"
+    lesson = revisions.take_file(lesson_source(extra=quiz_of(question))).lesson
+    assert "cache" in list_parts(read_board(client.get("/studio/briefs/shop-2/")))
+    quiz = next(one for one in lesson.quizzes.all() if "q-shop" in one.uids)
+    QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice))
+    assert "cache" not in list_parts(read_board(client.get("/studio/briefs/shop-2/")))
+
+
+def test_a_graded_attempt_starts_from_the_students_own_shop(hers, alice, taught):
+    school = taught(alice)
+    grade(school, "shop-1")
+    schedule = grade(school, "shop-2")
+    pass_chapter(alice, "shop-0")
+    address = f"/quizzes/{schedule.quiz.name}/begin/"
+    page = hers.post(address, {"class": school.pk}, follow=True)
+    assert "Test my shop" in page.text and "Review and submit" in page.text
+    answer = Design.objects.get().item.draft
+    assert answer == read_board(page) and "cache" not in list_parts(answer)
+    assert HER_NAME in [box["name"] for box in answer["boxes"]]
+
+
+def test_the_check_for_copies_ignores_what_we_handed_out():
+    for brief in list_chapters():
+        assert not public_solutions.is_reference_design(brief.slug, plain(make_start(brief)))
+    handed_out = plain(make_start(list_chapters()[4]))
+    assert not public_solutions.is_reference_design("shop-4", handed_out)
+    assert public_solutions.is_reference_design("shop-4", plain(library.reference("shop-4")))
+
+
+def test_the_document_has_the_students_own_work_as_text(hers, alice, as_user, bob):
+    pass_chapter(alice, "shop-0")
+    compare = "/studio/shop/shop-0/compare/"
+    hers.post(compare, {"choice": "A <i>spare</i>\r\nmachine.", "cost": "It idles."})
+    refused = hers.post(compare, {"choice": "long " * 100})
+    assert "up to 400 characters" in refused.text and "long " * 99 in refused.text
+    for address in DOCUMENTS:
+        text = hers.get(address).text
+        assert "A &lt;i&gt;spare&lt;/i&gt; machine." in text and "It idles." in text
+        assert "Teapot &lt;b&gt;" in text and "$140" in text and "Added " in text
+        assert "Teapot" not in as_user(bob).get(address).text
+    file = hers.get(DOCUMENTS[1])
+    assert "attachment" in file["Content-Disposition"]
+    assert not re.search(r"<script|<link|url\(\"", file.text)
+
+    assert as_user(bob).post(compare, {"choice": "Mine."}).url == "/studio/briefs/shop-0/"
+    assert Decision.objects.get().user == alice
+    assert hers.get("/studio/shop/bank/compare/").status_code == 404
+
+
+def test_changes_are_told_by_type_where_two_authors_chose_other_ids():
+    before = drawing("people shop:service database cache", "people-shop shop-database")
+    after = drawing(
+        "people web:service db:database queue", "people-web web-db", web={"machines": 2}
+    )
+    after = changed(after, Change(wires=(replace(after.wires[1], settings={"timeout_ms": 300}),)))
+    assert list_changes(before, after) == [
+        "Service: machines 2.",
+        "Added Queue.",
+        "Removed Cache.",
+        "Service to Database: timeout 300 ms.",
+    ]
