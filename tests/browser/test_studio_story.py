@@ -151,3 +151,23 @@ def test_the_shop_is_solved_on_a_phone_by_roles_and_names_alone(new_context, liv
     }""")
     tap("Rehearse: A machine stops")
     page.wait_for_function("() => heard.join().includes('Service: partly down')", **JUDGED)
+
+
+@pytest.mark.budgeted
+def test_the_board_of_a_failed_run_says_what_split_brain_did_to_the_customers(page, live_site):
+    page.goto(f"{live_site}/studio/briefs/bank/")
+    expect(page.get_by_role("heading", name="What is not judged")).to_be_visible()
+    page.get_by_text("Import", exact=True).click()
+    file = json.dumps(plain(lacking("bank", "ledger", {"failover": "timeout"}))).encode()
+    page.get_by_label("JSON file").set_input_files(
+        {"name": "bank.json", "mimeType": "application/json", "buffer": file}
+    )
+    with page.expect_navigation():
+        page.get_by_role("button", name="Import as a new design").click()
+    page.get_by_role("button", name="Ask the judge").click()
+    watch = page.get_by_role("button", name=re.compile("Watch.*A zone is cut off"))
+    expect(page.locator("#judgement")).to_contain_text("which is split brain", **JUDGED)
+    watch.click(**JUDGED)
+    harm = page.locator(".board-harm")
+    expect(harm).to_contain_text("two leaders, so customers see different data", **JUDGED)
+    expect(harm).to_contain_text("“transfer” was saved, but it is gone", **JUDGED)
