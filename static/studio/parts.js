@@ -13,10 +13,18 @@ export function settingIn(item, setting) {
   return item.settings[setting.name] ?? setting.default;
 }
 
-/** A new box takes the first real choice where the default is "none", as for a provider. */
+/** A new provider stands for the first one of the brief. All other settings keep their defaults. */
 export function firstSettings({ settings }) {
-  const open = settings.filter((one) => one.default === "none" && one.choices.length > 1);
+  const open = settings.filter((one) => one.name === "provider" && one.choices.length > 1);
   return Object.fromEntries(open.map(({ name, choices }) => [name, choices[1]]));
+}
+
+/** The lab's palette has every setting, and some are only for a brief with a certain objective. */
+export function narrowToObjectives(palette, objectives) {
+  const { offered_by = {} } = palette;
+  const isOffered = ({ name }) => !offered_by[name] || objectives[offered_by[name]];
+  const parts = palette.parts.map((one) => ({ ...one, settings: one.settings.filter(isOffered) }));
+  return { ...palette, parts };
 }
 
 /**

@@ -11,6 +11,7 @@ import { begun } from "./history.js";
 import { handleKey } from "./keys.js";
 import { Monitor } from "./monitor.js";
 import { MOVES } from "./moves.js";
+import { narrowToObjectives } from "./parts.js";
 import { boxIdOf } from "./readings.js";
 import { Run } from "./run.js";
 
@@ -19,6 +20,7 @@ class Picture {
     this.studio = host.closest("studio-board");
     const move = host.closest(".lab-figure") && MOVES[host.dataset.scenario];
     this.board = this.studio?.board ?? ownBoard(lab, run.page, move);
+    this.palette = this.board.editor.palette;
     if (move) this.coach = new Coach(this.board, move, run);
     host.classList.toggle("coached", Boolean(move));
     this.closing = new AbortController();
@@ -75,6 +77,8 @@ class Picture {
     const failures_percent = Number((100 - availability_percent).toFixed(4));
     this.run.runs.scenario.objective = { p99_ms, failures_percent };
     this.brief = brief;
+    if (!this.studio)
+      this.board.editor.palette = narrowToObjectives(this.palette, brief.objectives);
     const offer = ({ title, name }, i) =>
       button(`Rehearse: ${title || name}`, () => this.run.rehearse(i + 1));
     this.board.days.replaceChildren(...brief.days.map(offer));

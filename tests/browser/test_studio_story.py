@@ -171,3 +171,6 @@ def test_the_board_of_a_failed_run_says_what_split_brain_did_to_the_customers(pa
     harm = page.locator(".board-harm")
     expect(harm).to_contain_text("two leaders, so customers see different data", **JUDGED)
     expect(harm).to_contain_text("“transfer” was saved, but it is gone", **JUDGED)
+    expect(page.locator(".board-rehearsal")).to_contain_text("two leaders at once", **JUDGED)
+    item(page, "ledger").click()
+    expect(page.get_by_label("Failover by")).to_have_value("timeout")

@@ -11,6 +11,7 @@ import pytest
 from labs.catalog.studio.board import palette
 from labs.catalog.studio.design import Change, changed, plain, read, read_design
 from labs.catalog.studio.free_play import FIRST_DESIGN, FREE_PLAY
+from labs.catalog.studio.panels import TOPOLOGY
 from tests.javascript.node import evaluate
 
 pytestmark = pytest.mark.slow
@@ -175,3 +176,18 @@ def test_the_description_follows_the_requests_even_around_a_loop(js: Script) -> 
         "people balancer shop database",
         "4 components and 4 wires. Shop: partly down, requests fail.",
     ]
+
+
+@pytest.mark.quick
+def test_the_labs_board_offers_a_briefs_settings_and_a_new_box_turns_none_of_them_on() -> None:
+    plain_names, asked_names, first = evaluate(
+        """async (palette) => {
+          const { firstSettings, narrowToObjectives } = await import('/static/studio/parts.js');
+          const list = (objectives) => narrowToObjectives(palette, objectives).parts
+            .flatMap(({ settings }) => settings.map(({ name }) => name));
+          const first = Object.assign({}, ...palette.parts.map(firstSettings));
+          return [list({}), list({ no_split_brain: true }), first]; }""",
+        TOPOLOGY["palette"],
+    )
+    assert set(asked_names) - set(plain_names) == {"failover", "witness"}
+    assert "idempotency_key" not in asked_names and first == {}

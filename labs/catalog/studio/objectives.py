@@ -105,6 +105,7 @@ class ObjectivesMet(Invariant):
                 text = " ".join([f"{self.failure}: “{_title(active)}” fails.", *missed])
                 violation = Violation(text, [one.config.id for one in generators], [])
             if active.is_rehearsed:
+                missed = Harm.measure(simulation).subtract(active.harm).list_anomalies() + missed
                 outcome, text = _result(simulation, active) if is_over else _interim(active, missed)
                 report = {"rehearsal": outcome, "rehearsal_text": text, "rehearsal_over": is_over}
                 generators[0].disk.rehearsal = report | _count_customers(stats)

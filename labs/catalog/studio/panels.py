@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from labs.catalog.studio.board import READINGS, palette
+from labs.catalog.studio.brief import Objectives
 from labs.catalog.studio.free_play import FREE_PLAY
-from labs.catalog.studio.palette import COMPONENT_TYPES
+from labs.catalog.studio.palette import COMPONENT_TYPES, OFFERED_BY
 from labs.engine.appearance import style_notes
 from labs.parts import panels
 
@@ -19,6 +22,8 @@ ROLES = {
     "spare": panels.make_role("Not rented", "circle"),
     "autoscaler": panels.make_role("Autoscaler", "octagon", "candidate"),
 }
+# A run may have any brief, so the board gets all settings and leaves out those it must not offer.
+EVERY_DEMAND = replace(FREE_PLAY, objectives=Objectives(no_duplicates=True, no_split_brain=True))
 TOPOLOGY = {
     "role": "role",
     "dropped": "dropped",
@@ -30,7 +35,7 @@ TOPOLOGY = {
         ("database", "replica", "witness", "objects", "provider"),
     ),
     "picture": "studio/picture.js",
-    "palette": palette(FREE_PLAY),
+    "palette": palette(EVERY_DEMAND) | {"offered_by": OFFERED_BY},
 }
 PANELS = (
     panels.make_latency_chart("all", "Response time")
