@@ -419,6 +419,7 @@ LABS_WHY_EMBARGOED = "academy.studio.briefs.why_run_is_embargoed"  # nor quizzes
 LABS_DIVERT = "academy.quizzes.pages.assignments.divert"  # to the assignment, if a lab is graded
 LABS_MUST_YIELD = "academy.web.rush.must_yield"
 LABS_EXPLAIN_FULL_DISK = "academy.site.full_disk.explain_full_disk"
+CLASSES_REPORT_GRADES = "academy.gradebook.grade_changes.report_afterwards"
 LESSONS_QUIZ_USES = "academy.quizzes.schedules.uses.of"  # lessons may not import quizzes
 LESSONS_COUNT_ANSWERERS = "academy.quizzes.schedules.uses.count_answerers"
 LESSONS_OPENINGS = "academy.planning.openings.list_openings"  # nor plans

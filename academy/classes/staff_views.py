@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from copy import copy
 from typing import Any
 
+from django.conf import settings as site_settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
@@ -17,6 +18,7 @@ from django.db import transaction
 from django.db.models import Count
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.module_loading import import_string
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from academy.accounts.models import User
@@ -51,9 +53,10 @@ def first_error(form: Any) -> str:
 
 @contextmanager
 def report_closed_work(request: HttpRequest, school_class: SchoolClass) -> Iterator[None]:
-    """Around a change of sections. Says which quizzes it did not reopen."""
+    """Around a change of sections. Names the grades it changed and the quizzes it left closed."""
     since = clock.now()
-    yield
+    with import_string(site_settings.CLASSES_REPORT_GRADES)(request, school_class):
+        yield
     kept = school_class.quiz_schedules.filter(
         overrides__reason=KEPT_CLOSED, overrides__created_at__gte=since
     )

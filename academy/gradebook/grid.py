@@ -37,6 +37,7 @@ WORDS = {
     "late": "late",
     "zero": "missing",
     "waits": "waits",
+    "unmarked": "not marked yet",
     "empty": "",
 }
 LEGEND = (

@@ -21,7 +21,7 @@ from django.views.decorators.http import require_http_methods
 from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
-from academy.gradebook import bulk, cautions, cell_values, standings
+from academy.gradebook import bulk, cautions, cell_values, grade_changes, standings
 from academy.gradebook.cell_values import State
 from academy.gradebook.forms import ReasonForm
 from academy.gradebook.models import GradebookEvent
@@ -56,7 +56,8 @@ def offer_afterwards(
 ) -> Iterator[None]:
     """Wraps a change of dates or attempts. `route` names a page of the class to return to."""
     before = map_outranked_rules(school_class)
-    yield
+    with grade_changes.report_afterwards(request, school_class):
+        yield
     after = map_outranked_rules(school_class)
     if marks := [mark for mark, rules in after.items() if rules != before.get(mark)]:
         back = reverse(route, args=[school_class.pk]) if route else request.path

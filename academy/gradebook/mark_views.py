@@ -4,7 +4,7 @@ rules have released them.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -16,7 +16,7 @@ from django.views.decorators.http import require_GET
 
 from academy.classes.gates import require_member_or_admin
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.gradebook import explanations, final_grades, grid, total_explanations
+from academy.gradebook import explanations, final_grades, grid, standings, total_explanations
 from academy.gradebook.cell_values import EMPTY
 from academy.gradebook.final_grades import FinalGrade
 from academy.gradebook.grid import ClassCells
@@ -62,8 +62,9 @@ def show_marks(request: HttpRequest, pk: int) -> HttpResponse:
         grid.load_class_cells(school_class, enrolment.user),
         find_unreleased(school_class, columns, enrolment.user),
     )
+    unmarked = find_unmarked(school_class, columns, enrolment.user)
     # only of what is shown, so that a number that is not released cannot be deduced from it
-    released = [column for column in columns if column.pk not in hidden]
+    released = [column for column in columns if column.pk not in {*hidden, *unmarked}]
     explained = total_explanations.explain_total(
         released,
         class_cells.select_user_cells(enrolment.user_id),
@@ -75,7 +76,7 @@ def show_marks(request: HttpRequest, pk: int) -> HttpResponse:
     page = {
         "class": school_class,
         "marks": [
-            (build_mark(column, enrolment, class_cells, hidden), shares.get(column))
+            (build_mark(column, enrolment, class_cells, hidden, unmarked), shares.get(column))
             for column in columns
         ],
         "total": format_percent(explained.fraction),
@@ -118,8 +119,20 @@ def find_unreleased(
     }
 
 
+def find_unmarked(school_class: SchoolClass, columns: Sequence[Column], user: Any) -> set[int]:
+    """Finds the columns of the papers that the student's home page calls not marked yet."""
+    by_schedule = {column.schedule_id: column.pk for column in columns}
+    schedules = [column.schedule for column in columns]
+    papers = standings.find_unmarked_papers(school_class, schedules, [user.pk])
+    return {by_schedule[schedule] for schedule, _ in papers}
+
+
 def build_mark(
-    column: Column, enrolment: Membership, class_cells: ClassCells, hidden: Mapping[int, Policy]
+    column: Column,
+    enrolment: Membership,
+    class_cells: ClassCells,
+    hidden: Mapping[int, Policy],
+    unmarked: Container[int],
 ) -> Mark:
     cell = class_cells.cells.get((enrolment.user_id, column.pk), EMPTY)
     sign = grid.choose_sign(class_cells.get_sign(enrolment.user_id, column), cell, column)
@@ -129,6 +142,8 @@ def build_mark(
             sign=sign if sign in ("exempt", "waits") else "",
             rules=None if cell.exempt else hidden[column.pk],
         )
+    if column.pk in unmarked:
+        return Mark(column=column, sign="unmarked")
     return Mark(column=column, points=format_points(grid.scale_points(cell, column)), sign=sign)
 
 
@@ -146,14 +161,15 @@ def show_mark(request: HttpRequest, pk: int, column: int) -> HttpResponse:
         Membership.objects.select_related("user"), school_class=school_class, user=request.user
     )
     hidden = find_unreleased(school_class, columns, enrolment.user)
-    if record.pk in hidden:
+    withheld = {*hidden, *find_unmarked(school_class, columns, enrolment.user)}
+    if record.pk in withheld:
         return render(
             request,
             "gradebook/mark.html",
-            {"class": school_class, "column": record, "rules": hidden[record.pk]},
+            {"class": school_class, "column": record, "rules": hidden.get(record.pk)},
         )
     explanation = explanations.explain_cell(
-        record, enrolment, [other for other in columns if other.pk not in hidden]
+        record, enrolment, [other for other in columns if other.pk not in withheld]
     )
     attempts = [tried.attempt for tried in explanation.tries if tried.lines]
     page = {

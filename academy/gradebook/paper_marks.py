@@ -4,7 +4,8 @@ It has no attempts, so a score is kept in the explanation of its grade, as `"pap
 of]`. Unlike an override, the grade then follows the curve and the points of the column.
 
 No rule can change a total. A score that was entered under rules therefore has their ids as a third
-entry, its stamp, and the paper needs marking again while other rules are in force.
+entry, its stamp, and the paper needs marking again while other rules are in force. A make-up's
+score has the id of the student's rules as a fourth, because it may equal the score before it.
 """
 
 from __future__ import annotations
@@ -39,7 +40,11 @@ def stamp_rules(schedule: QuizSchedule) -> str:
 
 
 def stamp_score(score: Score, stamp: str) -> Score:
-    return [*score[:2], stamp] if stamp else score[:2]
+    return [*score[:2], stamp, *score[3:]] if stamp or score[3:] else score[:2]
+
+
+def stamp_make_up(score: Score, override_id: int) -> Score:
+    return [*score[:2], get_stamp(score), str(override_id)]
 
 
 def get_stamp(score: Score) -> str:

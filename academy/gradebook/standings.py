@@ -320,11 +320,12 @@ def _list_papers(schedule: QuizSchedule, users: str) -> QuerySet[Any]:
 
 
 def date_papers(rows: Iterable[Any]) -> dict[Place, datetime | None]:
-    """A curve logs every score again, so only a changed score counts as newly marked."""
+    """A curve logs every score again, so only a changed score or a make-up's is newly marked."""
     scores: dict[Place, Any] = {}
     marked_at = {}
     for schedule, user, why, at in rows:
-        if (score := why[PAPER] and why[PAPER][:2]) != scores.get((schedule, user)):
+        score = why[PAPER] and [*why[PAPER][:2], *why[PAPER][3:]]
+        if score != scores.get((schedule, user)):
             scores[schedule, user] = score
             marked_at[schedule, user] = at if score else None
     return marked_at
@@ -488,6 +489,22 @@ def _list_first_marks(school_class: int) -> QuerySet[Any]:
         column__schedule__mode=Mode.PAPER,
     )
     return marks.order_by().values_list("column__schedule").annotate(at=Min("created_at"))
+
+
+def find_unmarked_papers(
+    school_class: SchoolClass, schedules: Iterable[QuizSchedule | None], users: Collection[int]
+) -> set[Place]:
+    """Staff see a zero for such a paper, but its student must not, because it may be in the pile.
+    Nobody marks the papers of an archived class.
+    """
+    papers = [schedule for schedule in schedules if schedule and schedule.mode == Mode.PAPER]
+    source = ClassStandings(school_class.pk, users, policy.now())
+    return {
+        (schedule.pk, user)
+        for schedule in ([] if school_class.archived else papers)
+        for user in users
+        if source.summarise(schedule, user).outcome is Outcome.UNMARKED
+    }
 
 
 def load_decisions(**where: Any) -> list[GradebookEvent]:

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection
 from datetime import datetime
 from decimal import Decimal
 
 from academy.classes.models import Role
-from academy.gradebook import cell_values, missing_work
+from academy.gradebook import cell_values, missing_work, standings
 from academy.gradebook.models import Column, GradebookEvent
 from academy.lti.models import LineItem, Score
 from academy.quizzes.models import Attempt
@@ -60,7 +60,7 @@ def cells_of(column: Column) -> dict[int, cell_values.Cell]:
     return cells
 
 
-def find_unreleased(column: Column, users: Iterable[int]) -> set[int]:
+def find_unreleased(column: Column, users: Collection[int]) -> set[int]:
     """Those who cannot see their number here, and so must not find it on the platform."""
     if column.hidden_from_students:
         return set(users)
@@ -68,7 +68,8 @@ def find_unreleased(column: Column, users: Iterable[int]) -> set[int]:
         return set()
     rules, now = policy.of_students(column.schedule), policy.now()
     found = column.school_class
-    return {
+    papers = standings.find_unmarked_papers(found, [column.schedule], users)
+    return {user for _, user in papers} | {
         user
         for user in users
         if not visibility.disclose(policy.within(found, rules(user)), now)["total"]

@@ -19,6 +19,7 @@ from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import Membership, Role
 from academy.classes.time_zones import format_moment
 from academy.formats.plurals import counted
+from academy.gradebook import grade_changes
 from academy.planning import catching_up
 from academy.planning.catching_up import MissedWork
 from academy.planning.terms import DUE_TIME, Term, load_term
@@ -100,20 +101,21 @@ def decide(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     period = PeriodForm(values)
     is_period = period.is_valid()
     missed = catching_up.list_missed(term, student, **period.cleaned_data) if is_period else []
-    listed = sha256_of("\n".join(work.entry.key for work in missed))
+    listed = sha256_of(repr([(work.entry.key, work.is_exempt) for work in missed]))
     is_seen = values.get("listed") == listed
     form = DecisionForm(today, request.POST if "save" in request.POST else None, values)
     if form.is_valid() and missed:
         try:
             if not is_seen:
                 raise Refused("Nothing was saved, because the list has changed. Check it first.")
-            messages.success(request, save_decision(request, student, missed, form))
+            with grade_changes.report_afterwards(request, school_class, student.user):
+                messages.success(request, save_decision(request, student, missed, form))
         except Refused as refused:
             form.add_error(None, str(refused))
         else:
             return redirect("classes:class", pk)
-    proposed = [work for work in missed if work.fixed_keys and not work.has_mark]
-    ticked = request.POST.getlist("excused") if is_seen else [w.entry.key for w in proposed]
+    offered = [work for work in missed if work.is_excused_by_default]
+    ticked = request.POST.getlist("excused") if is_seen else [work.entry.key for work in offered]
     page = {
         "class": school_class,
         "student": student,
@@ -122,7 +124,8 @@ def decide(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
         "listed": listed,
         "graded": [work for work in missed if work.entry.schedule],
         "ungraded": [work for work in missed if not work.entry.schedule],
-        "proposed": proposed,
+        "exempt": [work for work in offered if work.is_exempt],
+        "proposed": [work for work in offered if not work.is_exempt],
         "ticked": ticked,
     }
     status = 422 if form.errors or period.errors else 200
@@ -135,7 +138,7 @@ def save_decision(
     """Returns the sentence that confirms it."""
     data, zone = form.cleaned_data, student.school_class.zone
     due_at = data["day"] and datetime.combine(data["day"], DUE_TIME, zone)
-    proposed = {work.entry.key for work in missed if work.fixed_keys}
+    proposed = {work.entry.key for work in missed if work.is_excused_by_default}
     excused = catching_up.decide(
         student,
         missed,

@@ -46,6 +46,15 @@ class MissedWork:
         return standing is not None and (standing.has_own_result or bool(standing.mark_by_hand))
 
     @property
+    def is_exempt(self) -> bool:
+        return self.is_excused and self.standing is not None
+
+    @property
+    def is_excused_by_default(self) -> bool:
+        """Whether it is left out of the grade when the other work gets a date to catch up."""
+        return (self.is_exempt or bool(self.fixed_keys)) and not self.has_mark
+
+    @property
     def is_unmarked(self) -> bool:
         return self.standing is not None and self.standing.outcome is Outcome.UNMARKED
 

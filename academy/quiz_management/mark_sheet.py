@@ -51,10 +51,18 @@ class ScoreField(forms.CharField):
     """Takes "14", "14/18" or "EX". A saved score keeps its scale unless another is named."""
 
     def __init__(
-        self, scales: Collection[Decimal], saved: Score | None, *, is_outdated: bool, **kwargs: Any
+        self,
+        scales: Collection[Decimal],
+        saved: Score | None,
+        *,
+        is_outdated: bool,
+        make_up: int | None,
+        **kwargs: Any,
     ) -> None:
-        self.current = None if is_outdated else saved
-        self.outdated = saved if is_outdated else None
+        """`make_up` is the id of the rules under which the student sits the paper again."""
+        self.make_up = make_up
+        self.current = None if is_outdated or make_up else saved
+        self.outdated = saved if is_outdated and not make_up else None
         self.implied = [Decimal(self.current[1])] if self.current else list(scales)
         self.allowed = {*scales, Decimal(saved[1])} if saved else set(scales)
         self.out_of = join_scales(self.implied)
@@ -99,6 +107,7 @@ class MarkSheet(forms.Form):
 
     last_event = forms.IntegerField(min_value=0, widget=forms.HiddenInput)
     rules = forms.RegexField(r"^[0-9 ]*$", required=False, widget=forms.HiddenInput)
+    make_ups = forms.RegexField(r"^[0-9 ]*$", required=False, widget=forms.HiddenInput)
     keep = forms.BooleanField(label="The totals that I leave empty still hold", required=False)
     lift = forms.BooleanField(label="Lift them wherever a total is entered", required=False)
     replace = forms.CharField(required=False)  # the `replaced_digest` that was confirmed
@@ -117,16 +126,21 @@ class MarkSheet(forms.Form):
         overrides = cell_values.find_overrides(schedule)
         exemptions = standings.load_decisions(column__schedule=schedule, state=State.EXEMPT)
         self.exempt = {exemption.user_id for exemption in exemptions}
+        make_ups = self.map_make_ups()
         for student in self.students:
             saved = self.scores.get(student.user_id)
             is_outdated = saved is not None and paper_marks.get_stamp(saved) != self.stamp
             note = overrides.get(student.user_id, "")
             if saved and student.user_id in self.exempt:
                 note = "The student is exempt, so this total does not count."
+            elif saved and student.user_id in make_ups:
+                earlier = f"{saved[0]} of {saved[1]}"
+                note = f"Enter the make-up’s total. Until then, it stays {earlier}. {note}".strip()
             self.fields[name := f"score-{student.pk}"] = ScoreField(
                 [max(self.scales)] if is_unstamped else self.scales,
                 saved,
                 is_outdated=is_outdated and not is_unstamped,
+                make_up=make_ups.get(student.user_id),
                 label=student.name,
                 help_text=note,
             )
@@ -136,6 +150,20 @@ class MarkSheet(forms.Form):
         with suppress(KeyError, forms.ValidationError):
             return self.fields[name].clean(self.data[name])
         return self.initial[name]
+
+    def map_make_ups(self) -> dict[int, int]:
+        """By user, the rules of each make-up that had opened when the sheet was shown, and that
+        replaces a total.
+        """
+        current = {
+            standing.enrolment.user_id: standing.override.pk
+            for standing in standings.load_standings(self.schedule, self.students)
+            if standing.override and standing.paper_marked_at
+            if standing.make_up_at and standing.make_up_at <= standing.at
+        }
+        self.initial["make_ups"] = " ".join(map(str, current.values()))
+        shown = [int(key) for key in self.read_hidden("make_ups").split() if len(key) < 19]
+        return dict(self.schedule.overrides.filter(pk__in=shown).values_list("user", "pk"))
 
     def list_scales(self) -> dict[Decimal, list[int]]:
         rules = corrections.sort_rules(corrections.select_rules(self.schedule))
@@ -216,6 +244,15 @@ class MarkSheet(forms.Form):
             sentences.append(f"Until then, {listed(unmarked)} still {verb} as 0.")
         return " ".join(sentences)
 
+    def describe_removals(self) -> str:
+        """Names the totals that saving has removed, since a field is easily emptied by accident."""
+        removed = [
+            f"{row.label} ({row.field.current[0]} of {row.field.current[1]})"
+            for row in self.rows.values()
+            if row.field.current and row.name in self.data and not self.cleaned_data[row.name]
+        ]
+        return f"Removed the total of {listed(removed)}." if removed else ""
+
     def save_exemptions(self, actor: Any) -> None:
         """The caller holds the enrolments. Raises Refused."""
         if self.map_replaced_marks() and self.cleaned_data["replace"] != self.replaced_digest:
@@ -231,6 +268,8 @@ class MarkSheet(forms.Form):
         for user, row in self.rows.items():
             score, current = self.cleaned_data[row.name], row.field.current
             if row.name in self.data and score != (current and current[:2]):
+                if score and row.field.make_up:
+                    score = paper_marks.stamp_make_up(score, row.field.make_up)
                 changes[user] = score and paper_marks.stamp_score(score, self.stamp)
             elif self.cleaned_data["keep"] and newest.get(user, ()) == row.field.outdated:
                 changes[user] = paper_marks.stamp_score(newest[user], self.stamp)

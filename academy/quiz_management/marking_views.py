@@ -74,6 +74,8 @@ def enter_marks(request: HttpRequest, schedule: QuizSchedule, may: Access) -> Ht
             page["problems"] = ["Choose a file, or paste some rows."]
         elif form.is_valid():
             messages.success(request, f"Saved {counted(form.save(request.user), 'mark')}.")
+            if note := form.describe_removals():
+                messages.warning(request, note)
             if note := form.describe_exemptions(may_exempt=may.manage, is_saved=True):
                 (messages.success if may.manage else messages.warning)(request, note)
             return redirect(request.path)

@@ -24,21 +24,46 @@ from labs import clock
 def release(schedule: QuizSchedule, shown: bool) -> QuizSchedule:
     """Shows everything that waits for a date or for a release, or hides it all again."""
     held = scheduling.lock(schedule)
-    held.released_at = (held.released_at or policy.now()) if shown else None
-    held.marks_released_at = held.marks_released_at if shown else None
+    if not shown:
+        held.released_at = held.marks_released_at = None
+    elif held.released_at is None:
+        held.released_at = policy.now()
+    elif held.mode == Mode.PAPER:  # the solutions keep their first time, for `exposures`
+        held.marks_released_at = policy.now()
     held.save(update_fields=["released_at", "marks_released_at"])
     return held
 
 
 @transaction.atomic
 def release_marks(schedule: QuizSchedule) -> QuizSchedule:
-    """Shows each student their total, and nothing about single questions."""
+    """Shows each student their total, and nothing about single questions.
+
+    A paper without a mark was missed only if its sitting ended before the release, so a paper's
+    marks can be released again after a make-up.
+    """
     held = scheduling.lock(schedule)
-    if not held.holds_results:
+    is_paper = held.mode == Mode.PAPER
+    if not (held.holds_results or (is_paper and shows_totals(held))):
         raise Refused(f"{held.quiz} shows its marks by its own rules.")
-    held.marks_released_at = held.marks_released_at or policy.now()
+    if is_paper or held.marks_released_at is None:
+        held.marks_released_at = policy.now()
     held.save(update_fields=["marks_released_at"])
     return held
+
+
+def shows_totals(schedule: QuizSchedule) -> bool:
+    return policy.of_schedule(schedule, None).shows("total", policy.now())
+
+
+def list_unmarked_papers(schedule: QuizSchedule) -> list[str]:
+    """The students who still read "not marked yet", although others can see their marks."""
+    if schedule.mode != Mode.PAPER or not shows_totals(schedule):
+        return []
+    students = standings.list_students(schedule.school_class_id)
+    users = [student.user_id for student in students]
+    papers = standings.find_unmarked_papers(schedule.school_class, [schedule], users)
+    names = [student.name for student in students if (schedule.pk, student.user_id) in papers]
+    return names if len(names) < len(students) else []
 
 
 @transaction.atomic

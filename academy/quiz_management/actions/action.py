@@ -11,7 +11,7 @@ from django.db import transaction
 
 from academy.classes.access import Access, access
 from academy.classes.members import ARCHIVED
-from academy.gradebook import cautions, cell_values, standings
+from academy.gradebook import cautions, cell_values, grade_changes, standings
 from academy.gradebook.standings import Standing
 from academy.quiz_management.forms import ReasonForm
 from academy.quizzes.schedules import policy, rule_warnings
@@ -115,12 +115,14 @@ class Action:
         if not self.form.is_valid():
             return ""
         data, warning = self.form.cleaned_data, self.warn()
+        grades = grade_changes.Snapshot(self.schedule.school_class, self.student)
         try:
             with transaction.atomic():
                 sentences = [self.apply(data), self._settle_decision(data), warning]
         except Refused as refused:
             self.form.add_error(None, str(refused))
             return ""
+        sentences.append(grades.describe_changes())
         if self.lets_write:
             sentences.append(rule_warnings.others_still_answer(self.schedule, policy.now()))
         return " ".join(filter(None, sentences))

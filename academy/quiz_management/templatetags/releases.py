@@ -23,6 +23,7 @@ def release_panel(schedule: QuizSchedule, may: Access) -> dict[str, Any]:
         "class": schedule.school_class,
         "may_release": may.manage and not schedule.school_class.archived,
         "turnout": releases.count_turnout(schedule) if schedule.is_sealed else None,
+        "unmarked": releases.list_unmarked_papers(schedule),
     }
 
 

@@ -7,13 +7,16 @@ from bs4 import BeautifulSoup
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
 from django.utils import timezone
 
-from academy.classes import members
+from academy.classes import members, sections
 from academy.classes.models import JoinMethod, Membership, Role
 from academy.gradebook import bulk, cell_values, grid
+from academy.gradebook.models import Column
 from academy.learning.paths import Path
-from academy.planning import catching_up, editing, terms
+from academy.lti import outbox
+from academy.planning import catching_up, editing, section_dates, terms
 from academy.quiz_management import scheduling
 from lessons.publishing import revisions
 from tests import rule_cases
@@ -131,14 +134,79 @@ def test_solutions_that_are_released_before_the_marking_tell_nobody_missed(
     assert read(bob) == ("not marked yet", "not marked yet")
 
 
-def test_a_make_up_on_paper_waits_for_its_own_mark(paper, ines, instructor, read, alice, bob):
+def read_grades(client, paper):
+    page = client.get(f"/classes/{paper.school_class_id}/marks/").text
+    return BeautifulSoup(page, "html.parser").select_one(".mark-number").text.strip()
+
+
+@pytest.mark.parametrize("step", ["marks", "release"])
+def test_a_make_up_on_paper_waits_for_its_own_mark_or_the_next_release(
+    paper, ines, instructor, as_user, read, alice, bob, step
+):
     save_sheet(ines, paper, {alice: "1"})
-    steps.release(ines, paper, "marks", sure=1)
+    steps.release(ines, paper, step, sure=1)
     steps.set_make_up(ines, paper, bob)
     assert read(bob) == ("due next", "not done")
     dates = dict.fromkeys(["due_at", "closes_at"], timezone.now())
     scheduling.override(paper, bob, actor=instructor, reason="It is over.", **dates)
     assert read(bob) == ("not marked yet", "not marked yet")
+    his, results = as_user(bob), locate_sheet(paper).replace("questions", "results")
+    column = Column.objects.get(schedule=paper)
+    assert read_grades(his, paper) == "not marked yet"
+    assert "not marked yet" in his.get(f"/classes/{paper.school_class_id}/marks/{column.pk}/").text
+    assert outbox.find_unreleased(column, [alice.pk, bob.pk]) == {bob.pk}
+    assert "Release marks again" in ines.get(results).text
+    steps.release(ines, paper, step, sure=1)
+    assert (read(bob), read_grades(his, paper)) == (("missed", "overdue"), "0 of 100 missing")
+    assert outbox.find_unreleased(Column.objects.get(schedule=paper), [alice.pk, bob.pk]) == set()
+    assert "Release marks again" not in ines.get(results).text
+
+
+def test_a_make_up_can_have_the_same_total_as_the_first_sitting(paper, ines, read, alice):
+    save_sheet(ines, paper, {alice: "1"})
+    older_sheet = ines.get(locate_sheet(paper))
+    steps.set_make_up(ines, paper, alice)
+    for sheet in (older_sheet, ines.get(locate_sheet(paper))):
+        assert "Saved 0 marks" in save_shown_sheet(ines, paper, sheet).text
+    assert read(alice) == ("due next", "not done") and "it stays 1 of" in sheet.text
+    assert "Saved 1 mark" in save_sheet(ines, paper, {alice: "1"}).text
+    assert read(alice) == ("done", "done") and cell_values.repost_quiz(paper) == 0
+
+
+def test_a_date_to_catch_up_keeps_an_exemption_unless_its_tick_is_removed(paper, ines, bob):
+    url = graded_work.locate_catching_up(bob)
+
+    def extend(shown, **changes):
+        fields = {"listed": shown["listed"], "excused": shown["ticked"], "decision": "extend"}
+        fields = shown["form"].initial | fields | {"reason": "Away", "save": 1} | changes
+        return ines.post(url, fields, follow=True).text
+
+    older_form = ines.get(url).context
+    save_sheet(ines, paper, {bob: "EX"})
+    assert "the list has changed" in extend(older_form)
+    shown = ines.get(url)
+    assert "Keep these exemptions" in shown.text and "This changed" not in extend(shown.context)
+    assert read_cell(paper, bob) == "exempt"
+    assert "from exempt to no grade" in extend(shown.context, excused=[])
+
+
+def test_staff_are_told_of_each_grade_that_an_action_changes(paper, ines, alice, bob):
+    school = paper.school_class
+    save_sheet(ines, paper, {alice: "1"})
+    assert "Removed the total of" in save_sheet(ines, paper, {alice: ""}).text
+    assert "from 0 % to no grade" in steps.set_make_up(ines, paper, bob)
+    cancelled = steps.act(ines, paper, bob, "cancel_make_up", reason="A mistake.")
+    assert "from no grade to 0 %" in cancelled.json()["done"]
+    section, address = sections.add(school, "Evening"), f"/classes/{school.pk}/sections"
+    dates = dict.fromkeys(["due_at", "closes_at"], timezone.now() + DAY)
+    section_dates.change(paper, section, {"opens_at": None, **dates})
+    alice.memberships.update(section=section)
+    said = ines.post(f"{address}/{section.pk}/delete/", follow=True).text
+    assert "This changed 1 grade" in said and "from no grade to 0 %" in said
+    bob.memberships.update(section=(section := sections.add(school, "Morning")))
+    section_dates.change(paper, section, {"opens_at": None, **dates})
+    back = reverse("planning:section_quiz", args=[school.pk, section.pk, paper.pk])
+    assert "from no grade to 0 %" in ines.post(back, {"do": "back"}, follow=True).text
 
 
 @pytest.mark.parametrize("kind", ["exam", "exercise"])
