@@ -36,3 +36,11 @@ export function joinSentences(...parts) {
     .map((part) => (/[.?!:][”)]?$/.test(part) ? part : `${part}.`))
     .join(" ");
 }
+
+/** Leads to what was just offered. Tab does too, but a screen reader may keep that to itself. */
+export const GO_KEY = "Alt+G";
+
+/** @param {KeyboardEvent} event */
+export function isGoKey({ code, key, altKey, ctrlKey, metaKey }) {
+  return altKey && !ctrlKey && !metaKey && (/^[a-z]$/.test(key) ? key === "g" : code === "KeyG");
+}

@@ -100,8 +100,7 @@ def test_a_correction_reaches_a_student_who_is_typing(alice, live_site, schedule
     notice = reword(scheduled, "q-word", "Name more than half.")
     expect(announced.locator("[aria-live]")).to_contain_text("Question 4 was corrected")
     expect(announced).to_be_in_viewport()
-    prompt_id = field.evaluate("(field) => field.closest('[data-asked-by]').dataset.askedBy")
-    expect(alice.locator(f"#{prompt_id}")).to_contain_text("Name more than half")
+    expect(field).to_have_accessible_name(re.compile("Name more than half"))
     alice.keyboard.type("ity")
     expect(field).to_have_value("Majority")
     assert violations(alice, "attempt") + in_the_dark(alice, "attempt") == []

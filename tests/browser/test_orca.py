@@ -53,9 +53,9 @@ def play_figure(orca, site):
     assert "Orders lost: 0" in said
     assert "statusbar" not in said + orca.press("Down")
     orca.seek("shift+b", "Stop Payment")
-    said = orca.press_for("Return", "Press Tab for the button Next.")
+    said = orca.press_for("Return", "Press Alt+G for the button Next.")
     assert said.count("You found a single point of failure.") == 1
-    assert "Next push button" in orca.press("Tab")
+    assert "Next push button" in orca.press("alt+g")
     said = orca.press_for("Return", "Step 2 of 3. Leave that machine off, and buy a spare for it.")
     assert said.count("buy a spare") == 1
     orca.seek("Tab", "Buy a spare for Payment")
@@ -77,7 +77,8 @@ def begin_exam(orca, site):
     orca.press_for("Return", PAGE_SUMMARY)
     assert re.search(r"Clock.*5\d minutes left", orca.seek("m", "Clock"))
     assert "Question 1, 1 point" in orca.seek("h", "Question")
-    assert orca.seek("Down", "Three").count("How many votes") == 1
+    assert "How many votes" in orca.seek("r", "radio button")
+    orca.seek("r", "Three")
     orca.press("space")
     assert re.search(r"5\d minutes.* left", orca.press_for("alt+t", "left"))
 
@@ -91,7 +92,7 @@ def solve_puzzle(orca):
             orca.seek("shift+h", "Question 2")
         while move not in offered:
             orca.seek("b", "Choose it to get its moves", presses_max=6)
-            offered = orca.press_for("Return", "Press Tab for the moves")
+            offered = orca.press_for("Return", "Press Alt+G for the moves")
         orca.seek("Tab", move, presses_max=6)
         assert orca.press_for("Return", f"{move}. {number} of ").count(f"{move}.") == 1
 

@@ -43,8 +43,11 @@ def test_steps_are_arranged_saved_and_played(page, live_site, student):
     expect(voice).to_be_empty()
     assert picture.locator("[data-owner][tabindex]").count() == 0
     picture.get_by_role("button").first.press("Enter")
-    expect(voice).to_contain_text("Press Tab for the moves of")
+    expect(voice).to_contain_text("Press Alt+G for the moves of")
     page.keyboard.press("Tab")
+    expect(picture.locator("[data-owner]:focus")).to_be_visible()
+    page.evaluate("document.activeElement.blur()")  # as when a screen reader reads on
+    page.keyboard.press("Alt+g")
     expect(picture.locator("[data-owner]:focus")).to_be_visible()
     make_move(page, vote)
     expect(voice).to_contain_text("only a candidate")

@@ -123,7 +123,8 @@ def order_of_choices():
                 for one in answer.select("input, .pairing option:not([value=''])")
             ]
             steps = [words(one) for one in answer.select(".place-words")]
-            found[words(shown.find(id=answer["data-asked-by"]))] = " ".join(choices + steps)
+            prompt_id = answer.get("aria-labelledby") or answer["data-asked-by"]
+            found[words(shown.find(id=prompt_id))] = " ".join(choices + steps)
         return [f"{prompt} {choices}" for prompt, choices in found.items()]
 
     return of_each_attempt(look)

@@ -63,7 +63,8 @@ def test_the_numbers_are_sentences_and_a_countdown_has_a_value_when_paused(engin
     expect(table.get_by_role("cell", name="counting down")).to_have_count(0)
 
 
-def test_a_guide_speaks_each_step_once_and_leads_to_its_button(engine_reader):
+@pytest.mark.parametrize("key", ["Tab", "Alt+g"])
+def test_a_guide_speaks_each_step_once_and_leads_to_its_button(engine_reader, key):
     reader, page = engine_reader, engine_reader.page
     speed = open_guide(reader, STEPS.replace("Slow it", "Slow **it** down"))
     voice = page.locator(".guide-announcement")
@@ -73,12 +74,12 @@ def test_a_guide_speaks_each_step_once_and_leads_to_its_button(engine_reader):
     reader.operate(speed, len(speed["options"]) - 1)
     assert reader.advance(STEP_US_MAX, 0)
     expect(voice).to_contain_text("Slow.")
-    page.keyboard.press("Tab")
+    page.keyboard.press(key)
     expect(page.locator(STRIP).get_by_role("button", name="Next")).to_be_focused()
     page.keyboard.press("Enter")
     expect(voice).to_contain_text("Speed it up.")
     assert page.evaluate("heard") == [
-        "Result: Slow. Press Tab for the button Next.",
+        "Result: Slow. Press Alt+G for the button Next.",
         "Step 2 of 2. Speed it up.",
     ]
 

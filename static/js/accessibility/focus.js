@@ -2,10 +2,8 @@
 
 const SCROLL_REST_MS = 100;
 const CONTROLS = "a[href], button, summary";
-const QUESTION = ".question, .page-question";
 
 let timer = null;
-let tabbedFrom = null;
 const focusedBeforeSwap = new WeakMap(); // by request
 
 /** Whether a sticky or fixed element lies over the middle of the control. */
@@ -46,25 +44,10 @@ function restoreFocus({ target: part, detail: { xhr } }) {
   successor.focus({ preventScroll: true });
 }
 
-/**
- * A question's fields are named "Answer", because a reader who goes line by line has just heard the
- * prompt. One whose Tab has skipped the prompt gets it as their name instead.
- */
-function introduceQuestion({ target }) {
-  const [answer, from] = [target.closest?.("[data-asked-by]"), tabbedFrom];
-  tabbedFrom = null;
-  const prompt = answer && from && document.getElementById(answer.dataset.askedBy);
-  if (!prompt) return;
-  const isAbove = prompt.compareDocumentPosition(from) === Node.DOCUMENT_POSITION_PRECEDING;
-  if (answer.closest(QUESTION)?.contains(from) && !isAbove) return;
-  answer.setAttribute("aria-labelledby", prompt.id);
-  target.addEventListener("blur", () => answer.removeAttribute("aria-labelledby"), { once: true });
-}
-
-function followKey({ key, target }) {
-  const place = target === document.body ? (getSelection().focusNode ?? target) : target;
-  tabbedFrom = key === "Tab" ? place : null;
-  if (key === "Tab") uncoverAfterScrolling();
+/** A site's own question type may still name its prompt in `data-asked-by`. */
+function nameAnswers() {
+  for (const answer of document.querySelectorAll("[data-asked-by]:not([aria-labelledby])"))
+    answer.setAttribute("aria-labelledby", answer.dataset.askedBy);
 }
 
 /** A form that the site has refused comes back as a new page, on which nothing else says so. */
@@ -76,8 +59,9 @@ function focusRefusedField() {
 }
 
 addEventListener("DOMContentLoaded", focusRefusedField);
-addEventListener("keydown", followKey, true);
-addEventListener("focusin", introduceQuestion);
+addEventListener("keydown", ({ key }) => key === "Tab" && uncoverAfterScrolling(), true);
+for (const type of ["DOMContentLoaded", "htmx:load", "focusin"])
+  addEventListener(type, nameAnswers);
 addEventListener("scroll", () => timer && uncoverAfterScrolling(), true);
 addEventListener("htmx:beforeSwap", rememberFocus);
 addEventListener("htmx:afterSettle", restoreFocus);

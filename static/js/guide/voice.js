@@ -1,8 +1,8 @@
 // @ts-check
 // Tells a screen reader what the guide's strip shows, in whole sentences and once. It is silent
 // until the reader has come to the lab. The strip stands before the figure, so when it offers the
-// way on, the next Tab goes there.
-import { joinSentences, LiveRegion } from "../../player/live_region.js";
+// way on, the next Tab goes there, and so does `GO_KEY` at any time.
+import { GO_KEY, isGoKey, joinSentences, LiveRegion } from "../../player/live_region.js";
 
 /** @import { Fields } from "../../player/figure/types.js" */
 
@@ -20,7 +20,7 @@ export class GuideVoice {
     this.told = null;
     this.leadsTab = false;
     lab.viewer.on("drawn", () => this.region.element.isConnected || this.attach());
-    addEventListener("keydown", (event) => this.leadTab(event));
+    addEventListener("keydown", (event) => this.leadFocus(event));
   }
 
   attach() {
@@ -76,12 +76,14 @@ export class GuideVoice {
     }
     const isQuestion = this.buttons.closest("[data-phase=predict]");
     const offer = isQuestion ? `the ${names.length} answers` : `the button ${names[0]}`;
-    return this.hasReader ? `Press Tab for ${offer}` : `The guide above the figure has ${offer}`;
+    if (!this.hasReader) return `The guide above the figure has ${offer}`;
+    return `Press ${GO_KEY} for ${offer}`;
   }
 
   /** @param {KeyboardEvent} event */
-  leadTab(event) {
-    if (event.key !== "Tab" || !this.leadsTab || !this.hasReader) return;
+  leadFocus(event) {
+    const isTab = event.key === "Tab" && this.leadsTab;
+    if (!(isTab || isGoKey(event)) || !this.hasReader) return;
     this.leadsTab = false;
     if (event.shiftKey || this.buttons.contains(document.activeElement)) return;
     event.preventDefault();

@@ -751,7 +751,7 @@ def test_every_field_has_a_name_that_can_be_heard_and_ids_stand_once(kind):
             for one in group.split()
         ]
         assert set(referred) <= {*ids, "q3-prompt"}
-        assert re.search(r'(aria-labelledby|data-asked-by)="q3-(prompt|goal)', page)
+        assert re.search(r'aria-labelledby="q3-(prompt|goal)', page)
         assert "style=" not in page and "<script" not in page and "onclick" not in page
 
 

@@ -3,6 +3,17 @@
 // button with an owner appears once the owner's box is selected.
 
 import { svg } from "../../../player/dom.js";
+import { GO_KEY, isGoKey } from "../../../player/live_region.js";
+
+/** The picture in which an owner was chosen last. @type {Picture | undefined} */
+let offering;
+
+addEventListener("keydown", (event) => {
+  const first = isGoKey(event) && offering?.listOwnersButtons()[0];
+  if (!first) return;
+  event.preventDefault();
+  first.focus();
+});
 
 export class Picture {
   /**
@@ -40,8 +51,9 @@ export class Picture {
       this.owner = shape.dataset.name ?? "";
       this.mark(this.letters);
       this.leadsTab = true;
+      offering = this;
       const moves = new Set(this.listOwnersButtons().map(({ dataset }) => dataset.text));
-      const offer = `Press Tab for the moves of ${this.owner}: ${[...moves].join("; ")}`;
+      const offer = `Press ${GO_KEY} for the moves of ${this.owner}: ${[...moves].join("; ")}`;
       this.speak(moves.size ? offer : `${this.owner} has no move now`);
     } else if (shape) {
       const letter = shape.dataset.move ?? this.findOnlyMove(shape);
