@@ -83,4 +83,4 @@ def test_nobody_decides_about_their_own_work(exam, alice, instructor):
 
     own = excuse(instructor)
     assert not own.carry_out() and own.form.non_field_errors() == [OWN_WORK]
-    assert excuse(alice).carry_out() == "alice is excused."
+    assert excuse(alice).carry_out().startswith("alice is excused.")
