@@ -6,7 +6,7 @@ import { regionOf } from "./parts.js";
 /** [{title, rect, boxes}] */
 export function areasOf(palette, boxes) {
   const regions = grouped(boxes, (box) => regionOf(palette, box));
-  return regions.map((area) => ({ ...area, rect: grown(area.rect, 18, 40) }));
+  return regions.map((area) => ({ ...area, rect: grown(area.rect, 18, 46) }));
 }
 
 /** The name of the region that is drawn at a point, if any. */

@@ -103,7 +103,11 @@ export class Board {
       this.voice,
       this.help,
     );
-    if (this.isStill) this.viewport.element.ariaLabel = `Drawing: ${this.page.name}`;
+    if (!this.isStill) return;
+    const { element, world } = this.viewport;
+    Object.assign(element, { role: "img", ariaLabel: `${this.page.name}. A list follows.` });
+    element.removeAttribute("tabindex");
+    world.inert = true;
   }
 
   /** Whether it is only a picture. */
@@ -126,6 +130,7 @@ export class Board {
     this.bill.update();
     this.problemList.update(this.isDraft ? this.problems : []);
     this.note.classList.toggle("refusal", Boolean(this.refusal));
+    this.note.classList.toggle("wiring", Boolean(editor.source));
     setText(this.note, this.refusal || this.hint());
     updateButtons(this);
     if (focused && (!focused.isConnected || focused.closest("[hidden]"))) this.viewport.focus();

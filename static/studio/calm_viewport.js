@@ -16,7 +16,10 @@ export class CalmViewport extends Viewport {
     this.editor = editor;
     this.scene.axis = "y";
     this.scene.isCalm = true;
-    this.grid.remove();
+    // the height follows from the width, so only the width is observed
+    this.grid.className = "board-ruler";
+    this.observer.disconnect();
+    this.observer.observe(this.grid);
   }
 
   get axis() {

@@ -141,7 +141,15 @@ export class Problems {
 
   update(problems) {
     const texts = problems.map(({ text, fix_title }) => [text, fix_title]);
-    if (same(texts, this.texts)) return;
+    if (!same(texts, this.texts)) this.replace(problems, texts);
+    // below the sheet of a calm board there is room only for the problems of the selection
+    const { editor, page } = this.board;
+    const only = page.calm ? editor.selection[0] : undefined;
+    for (const [i, { box, wire }] of problems.entries())
+      this.list.children[i].hidden = Boolean(only) && only !== (wire || box);
+  }
+
+  replace(problems, texts) {
     this.texts = texts;
     this.list.replaceChildren(...problems.map((problem) => this.row(problem)));
     const count = counted(problems.length, "problem");

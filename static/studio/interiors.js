@@ -123,7 +123,10 @@ function drawMachine({ x, y, w, h, scale, role, state, zone, level, isStore }) {
     svg("path", { class: "lid", d: lid }),
     isMarked &&
       svg("path", { class: "mark", d: MARKS[state], transform: `translate(${w / 2} 24)` }),
-    !isMarked && letter && scale > 0.5 && svg("text", { x: w / 2, y: 29 }, letter),
+    !isMarked &&
+      letter &&
+      scale > 0.35 &&
+      svg("text", { x: w / 2, y: 31, "font-size": 9 + 5 / scale }, letter),
   );
 }
 

@@ -41,7 +41,9 @@ export class Outline {
   }
 
   makeRow(id, ...wireIds) {
-    const name = button("", () => this.open(id), { class: "link", translate: "no" });
+    const name = this.board.isStill
+      ? el("b", { translate: "no" })
+      : button("", () => this.open(id), { class: "link", translate: "no" });
     const facts = el("span", {});
     this.rows.set(id, { name, facts });
     const wires = wireIds.map((wireId) => this.makeRow(wireId));

@@ -87,10 +87,20 @@ export function summaryOf(palette, item) {
     .map((setting) => phrase(setting, settingIn(item, setting)));
 }
 
+// Where a setting's label or its bare value would not be understood on the drawing.
+const PHRASES = {
+  per: (value) => `per ${value}`,
+  idempotency_key: (value) => `key ${inWords(value)}`,
+  witness: (value) => `witness in ${inWords(value).replace(/\b\w/g, (one) => one.toUpperCase())}`,
+  synchronous: () => "synchronous",
+  jobs_max: (value) => `holds ${value} jobs`,
+};
+
 function phrase({ name, type, label, unit }, value) {
+  if (name in PHRASES) return PHRASES[name](value);
   const words = label.toLowerCase();
   if (type === "bool") return value ? words : `${words}: no`;
-  if (type === "choice") return name === "per" ? `per ${value}` : inWords(value);
+  if (type === "choice") return inWords(value);
   if (!unit && /^\w+s$/.test(words)) return counted(value, words.slice(0, -1));
   return `${words} ${value} ${unit.length > 2 ? "" : unit}`.trim();
 }

@@ -50,7 +50,7 @@ function transpose({ x, y, w, h }) {
 }
 
 /**
- * Direct routes come first. A horizontal route is a vertical one in the transposed drawing.
+ * Along each axis, direct routes come first. A horizontal route is a vertical one in the transposed drawing.
  * @param {Rect} from @param {Rect} to @param {Rect[]} boxes @param {string} axis
  * @returns {Generator<Point[], undefined>}
  */
@@ -58,8 +58,8 @@ function* listRoutes(from, to, boxes, axis) {
   const isBeside = from.x + from.w < to.x || to.x + to.w < from.x;
   const isAbove = from.y + from.h < to.y || to.y + to.h < from.y;
   const axes = [axis, axis === "x" ? "y" : "x"].filter((one) => (one === "x" ? isBeside : isAbove));
-  for (const listVertical of [listDirect, listDetours])
-    for (const one of axes) {
+  for (const one of axes)
+    for (const listVertical of [listDirect, listDetours]) {
       if (one === "y") yield* listVertical(from, to, boxes);
       else
         for (const points of listVertical(transpose(from), transpose(to), boxes.map(transpose)))

@@ -7,7 +7,7 @@ import { askersOf, layersOf } from "./layout.js";
 import { regionOf } from "./parts.js";
 
 const NARROW_PITCH = BOX.w + 44;
-const REGION_GAP = 44; // for the name of a region
+const REGION_GAP = 40; // for the name of a region
 const COLUMNS_MAX = 5;
 const COLUMN_PX = 205; // so much of the screen keeps a column readable
 

@@ -1,12 +1,13 @@
-// A design in SVG: areas below, then wires, then boxes. Drawing is a function of its arguments.
+// A design in SVG: areas below, then wires, labels and boxes. Drawing is a function of its arguments.
 import { svg } from "../player/dom.js";
 import { areasOf } from "./areas.js";
 import { describeConnections } from "./description.js";
 import { nameOf, same } from "./edits.js";
 import { around, rectOf } from "./geometry.js";
-import { senderOf, zonesOf } from "./parts.js";
+import { senderOf, summaryOf, zonesOf } from "./parts.js";
+import { figure } from "./readings.js";
 import { findLabelPlace, findRoute, listStretches } from "./routes.js";
-import { AreaShape, BoxShape, WireShape } from "./shapes.js";
+import { AreaLabel, AreaShape, BoxShape, WireLabel, WireShape } from "./shapes.js";
 
 /** Shapes by key. Those that a drawing did not ask for are removed. */
 class Layer {
@@ -40,8 +41,9 @@ export class Scene {
     this.palette = palette;
     this.axis = null; // along which wires leave their boxes, unless the shape of the drawing decides
     this.isCalm = false; // without rates on the wires, and without a lone region
-    this.layers = [new Layer({ "aria-hidden": "true" }), new Layer(), new Layer()];
-    [this.areas, this.wires, this.boxes] = this.layers;
+    const decoration = { "aria-hidden": "true" };
+    this.layers = [new Layer(decoration), new Layer(), new Layer(decoration), new Layer()];
+    [this.areas, this.wires, this.labels, this.boxes] = this.layers;
     const groups = this.layers.map(({ element }) => element);
     this.element = svg("svg", { class: "board-scene", role: "none" }, ...groups);
   }
@@ -61,13 +63,18 @@ export class Scene {
     };
     for (const [i, { title, rect, boxes }] of this.ownAreas.entries()) {
       const [ids, isTarget] = [boxes.map(({ id }) => id).join(" "), boxes[0].region === region];
-      this.areas.draw(i, () => new AreaShape(), rect, { title, ids, isTarget });
+      this.areas.draw(i, () => new AreaShape(), rect, { isTarget });
+      this.labels.draw(`region ${i}`, () => new AreaLabel(), rect, { title, ids });
     }
     for (const { wire, points, label, ends, title } of this.routes) {
       const flow = readings?.flows.get(ends);
       const state = stateOf(wire, wire.source, wire.target);
-      const content = { wire, title, flow, isCalm, side: label.side, ...state };
-      this.wires.draw(wire.id, () => new WireShape(palette, wire), { points, label }, content);
+      const content = { wire, title, flow, ...state };
+      this.wires.draw(wire.id, () => new WireShape(palette, wire), points, content);
+      const rate = flow && !isCalm ? [`${figure(flow.per_s)}/s`] : [];
+      const phrases = state.problem ? ["!"] : [...rate, ...summaryOf(palette, wire)];
+      const written = { phrases, side: label.side, marks: state.marks };
+      if (phrases.length) this.labels.draw(wire.id, () => new WireLabel(wire), label, written);
     }
     for (const { x, y, ...box } of design.boxes) {
       const reading = readings?.boxes.get(box.id);
@@ -101,21 +108,27 @@ export class Scene {
     const axis = this.axis ?? (extent.h > 1.5 * extent.w ? "y" : "x");
     this.design = design;
     this.routes = [];
-    for (const wire of whole) {
+    // the short wires get the straight lanes
+    const lengthOf = ({ source, target }) => {
+      const [from, to] = [boxes.get(source), boxes.get(target)];
+      return Math.abs(to.x - from.x) + 2 * Math.abs(to.y - from.y);
+    };
+    for (const wire of whole.toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
       const [from, to] = [boxes.get(wire.source), boxes.get(wire.target)];
       const ends = `${senderOf(design, from)} ${to.id}`;
       const route = this.route(wire, rectOf(from), rectOf(to), { boxes: rects, axis });
       this.routes.push({ wire, ends, title: `${nameOf(from)} to ${nameOf(to)}`, ...route });
     }
+    this.routes.sort((a, b) => whole.indexOf(a.wire) - whole.indexOf(b.wire));
     this.curves = new Map(this.routes.map(({ ends, points }) => [ends, points]));
     this.connections = new Map(
       [...boxes].map(([id, box]) => [id, describeConnections(design, box)]),
     );
     const areas = areasOf(this.palette, design.boxes);
     this.ownAreas = this.isCalm && areas.length === 1 ? [] : areas;
-    this.hasZones = design.boxes.some(
-      (box) => !["", "zone a"].includes(zonesOf(this.palette, box)),
-    );
+    const isSpread = (box) => !["", "zone a"].includes(zonesOf(this.palette, box));
+    const areTaught = !this.isCalm || this.palette.open?.includes("service.zones");
+    this.hasZones = areTaught || design.boxes.some(isSpread);
     return this;
   }
 

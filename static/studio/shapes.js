@@ -5,6 +5,7 @@ import { describeBox, describeWire } from "./description.js";
 import { nameOf } from "./edits.js";
 import { BOX, clamp } from "./geometry.js";
 import { createInterior } from "./interiors.js";
+import { readSettings } from "./machines.js";
 import { partOf, summaryOf } from "./parts.js";
 import { figure, HOT_PERCENT, isCause, loadOf, troublesOf } from "./readings.js";
 import { pathOf } from "./routes.js";
@@ -139,7 +140,9 @@ export class BoxShape {
   writeCrowd({ box, reading, customers, isCalm }) {
     const rate = reading ? `${figure(reading.rate_per_s ?? 0)}/s` : "";
     const mood = isCalm && reading && customers ? describeCustomers(customers) : "";
-    const words = [mood, rate].filter(Boolean).join(" · ");
+    const isKey = (words) => words.startsWith("key");
+    const key = reading ? [] : summaryOf(this.palette, box).filter(isKey);
+    const words = [mood, rate, ...key].filter(Boolean).join(" · ");
     const room = (box.w ?? BOX.w) - 2 * PAD;
     const nameRoom = Math.min(widthOf(nameOf(box), "600 15px"), room - 60);
     this.write("name", nameOf(box), "600 15px", nameRoom);
@@ -158,6 +161,10 @@ export class BoxShape {
     );
     const hasSign = part.placed !== "zones" && part.name !== "queue";
     let phrases = hasSign ? [...kind, ...summary] : summary;
+    if (part.name === "fleet") {
+      const { machines, most } = readSettings(this.palette, box);
+      phrases = [`${machines} to ${Math.max(machines, most)} machines`];
+    }
     if (reading?.down && reading.down === reading.machines.length) phrases = [];
     else if (reading) phrases = loadOf(reading, part).filter((words) => words !== "0 waiting");
     if (reading && part.name === "queue") phrases = [`${figure(reading.queue ?? 0)} waiting`];
@@ -188,16 +195,20 @@ function joinWithin(phrases, font, room) {
   return joined.findLast((words, i) => !i || widthOf(words, font) <= room) ?? "";
 }
 
-/** At most `most` lines. The last one ends in an ellipsis if words are left over. */
-function wrap(words, room, most) {
+/** At most `most` lines, broken between phrases if possible. Words that are left over are cut. */
+function wrap(phrases, room, most) {
+  const pieces = phrases.flatMap((phrase, i) => {
+    const words = i < phrases.length - 1 ? `${phrase},` : phrase;
+    return widthOf(words, WIRE_FONT) <= room ? words : words.split(/ (?!ms\b|%)/);
+  });
   const lines = [];
-  for (const word of words.split(/ (?!ms\b|s\b|%)/)) {
-    const longer = `${lines.at(-1)} ${word}`;
+  for (const piece of pieces) {
+    const longer = `${lines.at(-1)} ${piece}`;
     const goesOn = lines.length === most || (lines.length && widthOf(longer, WIRE_FONT) <= room);
     if (goesOn) lines[lines.length - 1] = longer;
-    else lines.push(word);
+    else lines.push(piece);
   }
-  return lines.map((line) => fitted(line, WIRE_FONT, room));
+  return lines.map((line) => fitted(line.replace(/,$/, ""), WIRE_FONT, room));
 }
 
 export class WireShape {
@@ -205,39 +216,45 @@ export class WireShape {
     this.palette = palette;
     this.paths = ["reach", "wire-line"].map((name) => svg("path", { class: name }));
     this.head = svg("path", { class: "wire-head", d: "M0 0-9-5v10z" });
-    this.label = svg("g", { class: "on-wire" });
-    this.element = itemGroup(wire.id, ...this.paths, this.head, this.label);
+    this.element = itemGroup(wire.id, ...this.paths, this.head);
   }
 
-  place({ points, label }) {
+  place(points) {
     const [before, end] = points.slice(-2);
     const turn = Math.round((Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI);
     for (const path of this.paths) path.setAttribute("d", pathOf(points));
     setAttribute(this.head, "transform", `translate(${end.x} ${end.y}) rotate(${turn})`);
-    setAttribute(this.label, "transform", `translate(${label.x} ${label.y})`);
   }
 
   fill(content) {
-    const { wire, marks, problem, flow, side, isCalm } = content;
-    const rate = flow && !isCalm ? [`${figure(flow.per_s)}/s`] : [];
+    const { marks, flow } = content;
     const digits = Math.round(Math.log10(1 + (flow?.per_s ?? 0)));
     setAttribute(this.paths[1], "stroke-width", 1.5 + digits / 2);
-    this.write(problem ? "!" : [...rate, ...summaryOf(this.palette, wire)].join(", "), side);
     this.phrases = describeWire(this.palette, content);
     const failing = flow?.errors_per_s > flow?.per_s * FAILING_SHARE;
     describe(this.element, { "board-wire": true, ...marks, measured: flow, failing }, this.phrases);
   }
+}
+
+/** It is drawn above all wires, so that none runs through its words. */
+export class WireLabel {
+  constructor(wire) {
+    this.element = svg("g", { "data-wire": wire.id });
+  }
+
+  place({ x, y }) {
+    setAttribute(this.element, "transform", `translate(${x} ${y})`);
+  }
 
   /** `side`: see `findLabelPlace`. */
-  write(words, side) {
-    if (this.written === `${side} ${words}`) return;
-    this.written = `${side} ${words}`;
-    if (!words) return this.label.replaceChildren();
-    const lines = side === "above" ? wrap(words, 66, 5) : wrap(words, BOX.w, 2);
+  fill({ phrases, side, marks }) {
+    const names = Object.keys(marks).filter((name) => marks[name]);
+    setAttribute(this.element, "class", ["on-wire", ...names].join(" "));
+    const lines = side === "above" ? wrap(phrases, 66, 5) : wrap(phrases, BOX.w, 2);
     const width = Math.max(18, ...lines.map((line) => widthOf(line, WIRE_FONT) + 8));
     const height = lines.length * WIRE_LINE + 5;
     const y = { on: -height / 2, above: -height - 8, below: BOX.h / 2 + 5 }[side];
-    this.label.replaceChildren(
+    this.element.replaceChildren(
       side === "below" ? svg("path", { d: `M0 0V${y}` }) : "",
       svg("rect", { x: -width / 2, y, width, height, rx: 6 }),
       ...lines.map((line, i) => svg("text", { y: y + (i + 1) * WIRE_LINE }, line)),
@@ -247,19 +264,33 @@ export class WireShape {
 
 export class AreaShape {
   constructor() {
-    this.ground = svg("rect", { rx: 20 });
-    this.text = text(null, 16, 22);
-    this.element = svg("g", {}, this.ground, this.text);
+    this.element = svg("rect", { rx: 20 });
   }
 
-  place({ x, y, w, h }) {
-    setAttribute(this.element, "transform", `translate(${x} ${y})`);
-    setAttribute(this.ground, "width", w);
-    setAttribute(this.ground, "height", h);
+  place({ x, y, w: width, h: height }) {
+    for (const [name, value] of Object.entries({ x, y, width, height }))
+      setAttribute(this.element, name, value);
   }
 
-  fill({ title, ids, isTarget }) {
-    setAttribute(this.element, "class", `board-region${isTarget ? " target" : ""}`);
+  fill({ isTarget }) {
+    setAttribute(this.element, "class", `board-area${isTarget ? " target" : ""}`);
+  }
+}
+
+/** The name of a region, on the upper edge of its area. */
+export class AreaLabel {
+  constructor() {
+    this.ground = svg("rect", { y: -11, height: 22, rx: 11 });
+    this.text = text(null, 10, 5);
+    this.element = svg("g", { class: "board-region" }, this.ground, this.text);
+  }
+
+  place({ x, y }) {
+    setAttribute(this.element, "transform", `translate(${x + 18} ${y})`);
+  }
+
+  fill({ title, ids }) {
+    setAttribute(this.ground, "width", widthOf(title, "600 14px") + 20);
     setAttribute(this.text, "data-boxes", ids);
     setText(this.text, title);
   }

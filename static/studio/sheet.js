@@ -71,7 +71,7 @@ export class Sheet {
       this.element.scrollTop = 0;
       if (hadType) this.form.querySelector("[data-field=type] select")?.focus();
     }
-    this.element.hidden = !selection.length || Boolean(source) || this.board.isStill;
+    this.element.hidden = !selection.length || Boolean(source);
     setText(this.title, editor.selectionTitle);
     setText(this.about, single?.part ? partOf(palette, single).help : "");
     this.showPrice(single);

@@ -13,6 +13,7 @@ import { figure } from "./readings.js";
  *   slow: number, failed: number, harm: string, text: string}} Outcome
  */
 
+const ERROR = / The error that users saw most often: .*?\.(?= [A-Z\d]|$)/; // it names nodes, not boxes
 const TALLIES = /** @type {const} */ ([
   ["served", "served", "served"],
   ["slow", "waiting", "waited too long"],
@@ -126,7 +127,9 @@ export class Stage {
     const result = outcome.met ? "The design survived." : "The design failed.";
     const allowed =
       outcome.failed + outcome.slow ? "It stayed within what this scenario allows." : "";
-    const reason = outcome.met ? allowed : outcome.text.replace(/^“.*?” failed\. /, "");
+    const reason = outcome.met
+      ? allowed
+      : outcome.text.replace(/^“.*?” failed\. /, "").replace(ERROR, "");
     const counts = TALLIES.map(([name, , words]) => `${figure(outcome[name])} ${words}`);
     this.show(outcome.met ? "met" : "missed", `${result} ${reason}`);
     this.board.editor.emit("said", `${result} ${reason} Customers: ${counts.join(", ")}.`);

@@ -13,7 +13,7 @@ const ROOMIER = 1.5; // a tidy drawing is offered where it would be so many time
 const REST_MS = 200;
 
 export function extentOf(boxes) {
-  return grown(around(boxes.map(rectOf)), 36, 54);
+  return grown(around(boxes.map(rectOf)), 36, 62);
 }
 
 export class Viewport {
@@ -143,7 +143,8 @@ export class Viewport {
   }
 
   idOf(node) {
-    return this.element.contains(node) ? node.closest("[data-id]")?.dataset.id : undefined;
+    const item = this.element.contains(node) ? node.closest("[data-id], [data-wire]") : null;
+    return item?.dataset.id ?? item?.dataset.wire;
   }
 
   get focused() {
