@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import uuid
+from itertools import chain
 from typing import Any
 
 from django.db import transaction
@@ -19,10 +20,13 @@ from academy.studio.workspaces import Workspace, in_workspace
 from labs import runs
 from labs.catalog.studio import LAB
 from labs.catalog.studio.board import palette, parameters
-from labs.catalog.studio.brief import ORDINARY, Brief
+from labs.catalog.studio.brief import Brief, Scenario
+from labs.catalog.studio.cluster import configs_of
 from labs.catalog.studio.design import COMPONENTS_MAX, Design, plain, read_design
 from labs.catalog.studio.prices import quote
+from labs.catalog.studio.scenarios import victims
 from labs.catalog.studio.stats import ORDINARY_DAY
+from labs.catalog.studio.wiring import Wiring
 from labs.engine.errors import ParameterError
 from labs.models import Run
 from labs.pages.compare import viewable
@@ -124,7 +128,7 @@ def run(request: HttpRequest, workspace: Workspace) -> JsonResponse:
     """
     design, asked = sent(request)
     brief, user = workspace.task.brief, ensure_user(request)
-    rehearsal = read_rehearsal(asked, brief)
+    rehearsal = read_rehearsal(asked, design, brief)
     with transaction.atomic():
         made = runs.create(
             user,
@@ -152,15 +156,28 @@ def run(request: HttpRequest, workspace: Workspace) -> JsonResponse:
     return JsonResponse(answer, status=201)
 
 
-def read_rehearsal(asked: dict[str, Any], brief: Brief) -> dict[str, int] | None:
+def read_rehearsal(asked: dict[str, Any], design: Design, brief: Brief) -> dict[str, int] | None:
     """The arguments of the action `rehearse`, if a request names a scenario."""
     if "scenario" not in asked:
         return None
-    names = [ORDINARY, *(one.name for one in brief.public().days)]
-    if asked["scenario"] not in names:
+    offered = (ORDINARY_DAY, *brief.public().days)
+    day = next((n for n, one in enumerate(offered) if one.name == asked["scenario"]), None)
+    if day is None:
         raise runs.RunRequestRefused("bad_args", "The brief has no such open scenario.")
-    turn = runs.whole_number("turn", asked.get("turn", 0), 0, COMPONENTS_MAX - 1)
-    return {"day": names.index(asked["scenario"]), "turn": turn + 1}
+    turn = asked["turn"] if "turn" in asked else find_home_turn(offered[day], design, brief)
+    return {"day": day, "turn": runs.whole_number("turn", turn, 0, COMPONENTS_MAX - 1) + 1}
+
+
+def find_home_turn(scenario: Scenario, design: Design, brief: Brief) -> int:
+    """The turn that hits the first users' own region, since few would notice a lost standby."""
+    try:
+        configs = list(configs_of(Wiring(design, brief)))
+    except ParameterError:  # it is too large, and its run is refused
+        return 0
+    home = brief.users[0].region
+    at_home = {home} | {one.id for one in configs if one.region == home}
+    possible = (enumerate(victims(incident, configs)) for incident in scenario.incidents)
+    return next((turn for turn, victim in chain(*possible) if victim in at_home), 0)
 
 
 @require_safe

@@ -253,6 +253,7 @@ export class Board {
     const { editor, viewport, pointers } = this;
     if (pointers.gesture) pointers.cancel();
     else if (editor.source) editor.beginWire(null);
+    else if (this.stage?.isPlaying && !editor.selection.length) this.stage.finish();
     else if (viewport.element.contains(document.activeElement)) this.deselect();
     else viewport.focus(editor.selection[0]);
   }

@@ -14,6 +14,8 @@ export class CalmViewport extends Viewport {
   constructor(editor, onMove) {
     super(editor, onMove);
     this.editor = editor;
+    /** @type {{from: any, columns: number, design: any} | null} */
+    this.arranged = null;
     this.scene.axis = "y";
     this.scene.isCalm = true;
     // the height follows from the width, so only the width is observed

@@ -15,7 +15,10 @@ export function listMoods(customers, seats) {
   const { served = 0, waiting = 0, failed = 0, harmed = 0 } = customers ?? {};
   const all = served + waiting + failed;
   const moods = Object.entries({ harmed, failed, waiting }).flatMap(([mood, count]) => {
-    const share = Math.round((seats * count) / (all || 1));
+    // each harmed customer has a figure, as long as the others can still be seen
+    const share = Math.round(
+      mood === "harmed" ? Math.min(count, seats / 3) : (seats * count) / all,
+    );
     return Array(count && Math.min(Math.max(1, share), seats)).fill(mood);
   });
   const step = seats % SCATTER ? SCATTER : 1;
@@ -33,7 +36,15 @@ export function listMoods(customers, seats) {
  */
 export function countCustomers({ ok, failed }, crowds) {
   const waiting = sum(crowds.map(({ overdue = 0 }) => overdue));
-  return { served: ok, waiting, failed, harmed: Number(crowds.some(({ harm }) => harm)) };
+  return { served: ok, waiting, failed, harmed: sum(crowds.map(({ harm }) => countHarmed(harm))) };
+}
+
+/** @param {string} [harm] sentences such as "3 customers were charged twice." */
+export function countHarmed(harm = "") {
+  const counts = [...harm.matchAll(/\d[\d,]*/g)].map(([digits]) =>
+    Number(digits.replaceAll(",", "")),
+  );
+  return Math.max(0, ...counts);
 }
 
 /** @param {Customers} customers */

@@ -111,7 +111,7 @@ function drawMachine({ x, y, w, h, scale, role, state, zone, level, isStore }) {
     : [
         `M4 0H${w - 4}q4 0 4 4V${h - 4}q0 4-4 4H4q-4 0-4-4V4q0-4 4-4z`,
         `M2 ${h - 2}v${-filled}H${w - 2}v${filled}z`,
-        `M0 10H${w}M5 5h.1M9 5h.1M${w - 11} 5h6`,
+        `M0 10H${w}M5 5h.1${w > 24 ? `M9 5h.1M${w - 11} 5h6` : ""}`,
       ];
   const isMarked = state in MARKS;
   const letter = role === "witness" ? "W" : zone;
@@ -122,7 +122,11 @@ function drawMachine({ x, y, w, h, scale, role, state, zone, level, isStore }) {
     level > 0 && svg("path", { class: "level", d: fill }),
     svg("path", { class: "lid", d: lid }),
     isMarked &&
-      svg("path", { class: "mark", d: MARKS[state], transform: `translate(${w / 2} 24)` }),
+      svg("path", {
+        class: "mark",
+        d: MARKS[state],
+        transform: `translate(${w / 2} 24) scale(${Math.min(1, w / 22)})`,
+      }),
     !isMarked &&
       letter &&
       scale > 0.35 &&
@@ -140,13 +144,14 @@ class Machines {
   }
 
   /** Requests that wait pile up beside the machines. @param {any} content */
-  draw({ box, reading, hasZones }) {
+  draw({ box, reading, hasZones, isReplica }) {
     const room = { ...ROOM, w: ROOM.w - PILE.columns * PILE.pitch };
     const machines = listMachines(this.palette, box, reading);
     const placed = placeMachines(machines, readSettings(this.palette, box).size, room);
     this.row.draw(
       placed.map(({ busy_percent, zone, ...machine }) => ({
         ...machine,
+        role: isReplica && !reading && machine.role === "database" ? "replica" : machine.role,
         zone: hasZones ? zone : "",
         level: Math.ceil(busy_percent / 10),
         isStore: box.part === "database",

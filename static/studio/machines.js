@@ -1,5 +1,6 @@
 // @ts-check
 // The machines of a component: which there are, how each is doing, and where it stands. Pure.
+import { clamp } from "./geometry.js";
 import { partOf, settingIn } from "./parts.js";
 import { HOT_PERCENT } from "./readings.js";
 
@@ -12,7 +13,8 @@ import { HOT_PERCENT } from "./readings.js";
 /** @type {Record<string, number>} */
 const WIDTHS = { small: 28, medium: 40, large: 58 };
 const HEIGHT = 38;
-const [GAP, SHARD_GAP] = [4, 11];
+const NARROWEST = 0.42; // of its width
+const [GAP, SHARD_GAP] = [3, 10];
 
 /**
  * Those of the drawing, named and placed as in labs/catalog/studio/placement.py. With a reading,
@@ -81,24 +83,32 @@ export function placeMachines(machines, size, room) {
   const groups = (machines.at(-1)?.group ?? 0) + 1;
   const unit = groups > 1 ? machines.length / groups : 1;
   const gap = groups > 1 ? SHARD_GAP : GAP;
-  const unitWidth = unit * (WIDTHS[size] + GAP) - GAP;
-  const layouts = [1, 2, 3, 4].map((rows) => {
+  /** A machine gets narrower before it gets smaller. @param {number} rows */
+  const layOut = (rows) => {
     const columns = Math.ceil(machines.length / unit / rows);
-    const across = room.w / (columns * (unitWidth + gap) - gap);
-    return { rows, columns, scale: Math.min(across, HEIGHT / (rows * (HEIGHT + GAP) - GAP)) };
-  });
-  const { rows, columns, scale } = layouts.reduce((a, b) => (b.scale > a.scale ? b : a));
+    const gaps = columns * ((unit - 1) * GAP + gap) - gap;
+    const high = HEIGHT / (rows * (HEIGHT + GAP) - GAP);
+    const w = clamp(
+      (room.w / high - gaps) / (columns * unit),
+      NARROWEST * WIDTHS[size],
+      WIDTHS[size],
+    );
+    return { rows, columns, w, scale: Math.min(high, room.w / (columns * unit * w + gaps)) };
+  };
+  const layouts = [1, 2, 3, 4].map(layOut);
+  const { rows, columns, w, scale } = layouts.reduce((a, b) => (b.scale > a.scale ? b : a));
+  const unitWidth = unit * (w + GAP) - GAP;
   const top = room.y + (HEIGHT - scale * (rows * (HEIGHT + GAP) - GAP)) / 2;
   return machines.map((machine, i) => {
     const place = Math.floor(i / unit);
-    const x = (place % columns) * (unitWidth + gap) + (i % unit) * (WIDTHS[size] + GAP);
+    const x = (place % columns) * (unitWidth + gap) + (i % unit) * (w + GAP);
     const y = Math.floor(place / columns) * (HEIGHT + GAP);
     return {
       ...machine,
       x: room.x + x * scale,
       y: top + y * scale,
       scale,
-      w: WIDTHS[size],
+      w,
       h: HEIGHT,
     };
   });

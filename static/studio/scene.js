@@ -79,12 +79,14 @@ export class Scene {
     for (const { x, y, ...box } of design.boxes) {
       const reading = readings?.boxes.get(box.id);
       const connections = this.connections.get(box.id);
+      const isReplica = this.replicas.has(box.id);
       const crowd = box.part === "people" && { customers, harm: readings?.harm };
       const facts = {
         box,
         reading,
         connections,
         hasZones,
+        isReplica,
         isCalm,
         ...crowd,
         ...costs?.get(box.id),
@@ -120,6 +122,8 @@ export class Scene {
       this.routes.push({ wire, ends, title: `${nameOf(from)} to ${nameOf(to)}`, ...route });
     }
     this.routes.sort((a, b) => whole.indexOf(a.wire) - whole.indexOf(b.wire));
+    const copying = whole.filter(({ source }) => boxes.get(source).part === "database");
+    this.replicas = new Set(copying.map(({ target }) => target));
     this.curves = new Map(this.routes.map(({ ends, points }) => [ends, points]));
     this.connections = new Map(
       [...boxes].map(([id, box]) => [id, describeConnections(design, box)]),

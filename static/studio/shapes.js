@@ -114,7 +114,10 @@ export class BoxShape {
   }
 
   fill(content) {
-    const { box, marks, problem, reading, isCalm, dearest = "" } = content;
+    const { box, marks, problem, isCalm, dearest = "" } = content;
+    // a call that is retried and then succeeds is no trouble for a customer
+    const isHarmless = isCalm && content.reading && !content.reading.failed_per_s;
+    const reading = isHarmless ? { ...content.reading, reasons: [] } : content.reading;
     const isCrowd = box.part === "people";
     const work = isCrowd ? this.writeCrowd(content) : this.writeComponent(content);
     this.interior.draw({ ...content, work });

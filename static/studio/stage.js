@@ -3,6 +3,7 @@
 // The result stays until the drawing changes.
 import { el, setText, svg } from "../player/dom.js";
 import { button } from "./buttons.js";
+import { countHarmed } from "./customers.js";
 import { narrate } from "./description.js";
 import { drawCustomer } from "./interiors.js";
 import { figure } from "./readings.js";
@@ -45,6 +46,7 @@ export class Stage {
       this.stop,
       this.progress,
     );
+    this.percent = 0;
     /** @type {Outcome | null} */
     this.outcome = null;
     /** @type {((outcome: Outcome) => void) | null} */
@@ -59,7 +61,7 @@ export class Stage {
   get customers() {
     if (this.isPlaying || !this.outcome) return undefined;
     const { served, slow, failed, harm } = this.outcome;
-    return { served, waiting: slow, failed, harmed: Number(Boolean(harm)) };
+    return { served, waiting: slow, failed, harmed: countHarmed(harm) };
   }
 
   /**
@@ -90,7 +92,7 @@ export class Stage {
   /** @param {any} readings */
   showReadings(readings) {
     if (!this.isPlaying) return;
-    const isDraining = Number(this.percent) >= 100;
+    const isDraining = this.percent >= 100;
     const { design } = this.board.editor;
     setText(this.line, isDraining ? "The last requests are ending…" : narrate(design, readings));
     this.record({ ...readings.people, harm: readings.harm });

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+from collections import Counter
 from collections.abc import Callable
 from itertools import combinations
 from typing import Any
@@ -12,6 +14,8 @@ from labs.catalog.studio.board import palette
 from labs.catalog.studio.design import Change, changed, plain, read, read_design
 from labs.catalog.studio.free_play import FIRST_DESIGN, FREE_PLAY
 from labs.catalog.studio.panels import TOPOLOGY
+from labs.catalog.studio.placement import placements_of
+from labs.studio.shop import list_chapters, read_solution
 from tests.javascript.node import evaluate
 
 pytestmark = pytest.mark.slow
@@ -191,3 +195,88 @@ def test_the_labs_board_offers_a_briefs_settings_and_a_new_box_turns_none_of_the
     )
     assert set(asked_names) - set(plain_names) == {"failover", "witness"}
     assert "idempotency_key" not in asked_names and first == {}
+
+
+@pytest.mark.parametrize(
+    ("selected", "part", "added", "gone"),
+    [
+        (None, "cdn", {"people cdn", "cdn balancer"}, {"people balancer"}),
+        ("database", "gateway", {"people gateway", "gateway balancer"}, {"people balancer"}),
+        (None, "cache", {"shop cache"}, set()),
+        ("w3", "cache", {"shop cache"}, set()),
+        ("w3", "queue", {"shop queue", "queue workers", "workers database"}, {"shop database"}),
+        ("database", "database", {"database database2"}, set()),
+    ],
+)
+def test_a_new_component_is_wired_where_it_belongs_and_one_undo_takes_it_back(
+    js: Script, selected: str | None, part: str, added: set[str], gone: set[str]
+) -> None:
+    after, undone = js(f"""
+      editor.select([{json.dumps(selected)}]);
+      editor.add(palette.parts.find(({{ name }}) => name === "{part}"), {{ x: 0, y: 0 }}, "x");
+      return [editor.design, (editor.undo(), editor.design)];""")
+
+    old, new = ({f"{w['source']} {w['target']}" for w in one["wires"]} for one in (SHOP, after))
+    assert (new - old, old - new) == (added, gone)
+    assert undone == SHOP
+
+
+def test_another_type_keeps_the_wires_the_name_and_the_settings_that_apply(js: Script) -> None:
+    types, fleet, functions = js("""
+      const types = placement.listTypes(palette, shop, editor.find("shop"));
+      const become = (type) => (editor.changeType(editor.find("shop"), type), editor.design);
+      return [types.map(({ name }) => name), become("fleet"), become("functions")];""")
+
+    assert types == ["service", "fleet", "functions"]
+    assert by_id(fleet) == by_id(SHOP) | {"shop": by_id(SHOP)["shop"] | {"part": "fleet"}}
+    assert read_design(functions).boxes[2].settings == {}
+
+
+def test_the_drawn_machines_are_those_of_the_simulation(js: Script) -> None:
+    brief = list_chapters()[-1]
+    boxes = [one for one in read_solution(brief.slug).design.boxes if one.type.placed == "zones"]
+    boxes += [one.having(shards=3) for one in boxes if one.part == "database"]
+    drawn = js(f"""return {json.dumps(plain(boxes))}.map((box) =>
+      machines.listMachines({json.dumps(palette(brief))}, box)
+        .map(({{ name, zone }}) => [`${{box.id}}.${{name}}`, zone]));""")
+
+    for box, machines in zip(boxes, drawn, strict=True):
+        real = (one for one in placements_of(box, brief) if one.role != "autoscaler")
+        assert dict(machines) == {one.id: one.zone * (one.role != "witness") for one in real}
+
+
+def test_the_crowd_is_proportional_and_shows_even_a_single_failure(js: Script) -> None:
+    crowds = js("""return [
+      { served: 30, waiting: 20, failed: 10 }, { served: 999, waiting: 0, failed: 1 },
+      { served: 9, waiting: 0, failed: 0, harmed: customers.countHarmed("3 customers were …") },
+    ].map((one) => customers.listMoods(one, 24));""")
+
+    assert [Counter(crowd) for crowd in crowds] == [
+        {"served": 12, "waiting": 8, "failed": 4},
+        {"served": 23, "failed": 1},
+        {"served": 21, "harmed": 3},
+    ]
+
+
+def test_every_shop_fits_a_calm_board_and_no_wire_crosses_a_box(js: Script) -> None:
+    solutions = [read_solution(brief.slug) for brief in list_chapters()]
+    designs = [plain(design) for one in solutions for design in (one.design, one.alternative)]
+    assert (
+        js(f"""
+      const faults = [];
+      for (const design of {json.dumps(designs)})
+        for (const columns of [2, 3, 4, 5]) {{
+          const {{ boxes }} = rows.arrangeInRows(palette, design, columns);
+          const rects = boxes.map(geometry.rectOf);
+          const rectOf = (id) => rects[boxes.findIndex((box) => box.id === id)];
+          const count = (rect) => rects.filter((one) => geometry.overlaps(one, rect)).length;
+          if (geometry.around(rects).w > columns * geometry.PITCH.x) faults.push("too wide");
+          if (rects.some((rect) => count(rect) > 1)) faults.push("overlap");
+          for (const {{ id, source, target }} of design.wires) {{
+            const route = routes.findRoute(rectOf(source), rectOf(target), {{ boxes: rects, axis: "y" }});
+            if (routes.listStretches(route).some(count)) faults.push(`${{id}} in ${{columns}} columns`);
+          }}
+        }}
+      return faults;""")
+        == []
+    )

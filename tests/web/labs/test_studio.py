@@ -187,6 +187,32 @@ def test_only_untouched_runs_of_a_design_give_way(hers, monkeypatch):
     assert [url in hers.get(run).text for run in (played, older, newer)] == [True, False, True]
 
 
+def test_a_run_can_begin_with_an_open_scenario_and_gives_way_too(hers, monkeypatch):
+    monkeypatch.setattr("academy.studio.board.UNTOUCHED_RUNS_MAX", 1)
+    url, design = f"{drawn(hers, brief='shop-10')}run/", plain(library.reference("shop-10"))
+    names = ["ordinary", *(day.name for day in library.briefs()["shop-10"].days)]
+    # London is the first region in the alphabet, and most users are in Washington
+    for asked, turn in (({}, 3), ({"turn": 0}, 1)):
+        send(hers, url, design=design, scenario="dead-region", seed=5, **asked)
+        run = Run.objects.get()
+        (command,) = run.commands.all()
+        assert (run.seed, command.at_us) == (5, 0)
+        assert command.args == {"day": names.index("dead-region"), "turn": turn}
+    for wrong in (
+        {"scenario": "no-such"},
+        {"scenario": ["bots"]},
+        {"scenario": "ordinary", "turn": -1},
+    ):
+        assert send(hers, url, design=design, **wrong).status_code == 400
+
+
+def test_a_hidden_scenario_cannot_be_played(hers):
+    url = f"{drawn(hers, brief='bank')}run/"
+    hidden = next(day.name for day in library.briefs()["bank"].days if day.hidden)
+    assert send(hers, url, design=STRONG, scenario=hidden).status_code == 400
+    assert not Run.objects.exists()
+
+
 @pytest.mark.parametrize(
     ("name", "value", "spellings"),
     [
