@@ -31,13 +31,13 @@ def make_key() -> str:
 
 
 class SharedReport(models.Model):
-    """A copy of a route's last page, for anybody who has its key. Revoking the link deletes it."""
+    """A copy of a student's results, for anybody who has its key. Revoking the link deletes it."""
 
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")
-    route = models.CharField(max_length=200)  # as in `Attempt.final_of`
+    route = models.CharField(max_length=200)  # `showcases.ROUTE`, or as in `Attempt.final_of`
     key = models.CharField(max_length=32, unique=True, default=make_key, editable=False)
     name = models.CharField(max_length=NAME_MAX, blank=True)  # as the student typed it
-    content = models.JSONField()  # a `finals.reports.Report`
+    content = models.JSONField()  # a `Showcase`, or else a `finals.reports.Report`
     shared_at = models.DateTimeField(auto_now=True)
 
     class Meta:

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Any
 from uuid import UUID
 
 from academy.classes.models import SchoolClass
@@ -19,6 +20,9 @@ from academy.learning.paths import Path
 from academy.learning.summaries import Summary
 from academy.oncall.models import Shift
 from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
+from academy.studio.chapters.shops import Shop, is_chapter, read_shop
+from academy.studio.diagrams import lay_out
+from labs.catalog.studio.design import read_design
 from labs.models import ChallengePassed, Run
 from labs.pages.cards import Card
 from labs.places import Kind, Place
@@ -86,8 +90,8 @@ class Progress:
 
     @cached_property
     def off_route(self) -> Summary:
-        """The pages and tasks that are done although the route leaves them out. Labs, exercises
-        and incidents are listed apart, with their results.
+        """The pages and tasks that are done although the route leaves them out. The shop, labs,
+        exercises and incidents are listed apart, with their results.
         """
         path = self.path
         on_route = {step.line for step in path.steps}
@@ -96,9 +100,29 @@ class Progress:
         )
         cards = list_cards("brief").values()
         others = (
-            one for one in (*in_pages, *map(make_card_step, cards)) if one.line not in on_route
+            one
+            for one in (*in_pages, *map(make_card_step, cards))
+            if one.line not in on_route and not one.chapter
         )
         return Summary(path=path, route=EVERYTHING, steps=list(filter(path.is_done, others)))
+
+    @property
+    def has_shop(self) -> bool:
+        """Whether the route has a chapter, or the student has passed one."""
+        passed = self.path.completion.briefs[self.path.user.pk]
+        return any(step.chapter for step in self.path.steps) or any(map(is_chapter, passed))
+
+    @cached_property
+    def shop(self) -> Shop:
+        return read_shop(self.path.user)
+
+    @cached_property
+    def shop_diagram(self) -> dict[str, Any] | None:
+        """Of the student's own design that passed last, unless its chapter is being graded."""
+        newest = self.shop.newest
+        if newest is None or newest.passed is None or newest.is_withheld:
+            return None
+        return lay_out(read_design(newest.passed.drawing))
 
     @cached_property
     def exercises(self) -> list[ExerciseProgress]:

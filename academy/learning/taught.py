@@ -8,6 +8,7 @@ from itertools import takewhile
 from academy.learning.paths import Path
 from academy.learning.summaries import Summary
 from labs.catalog.studio.brief import Brief
+from labs.pages.cards import listings
 from lessons.content.route_lines import Line
 
 # The concept that explains each. The studio's own lesson teaches those that are not listed.
@@ -52,14 +53,22 @@ SETTINGS = {
 
 
 def list_untaught(path: Path, brief: Brief) -> dict[str, list[str]]:
-    """Nothing is folded unless the student's route leads through lessons to this brief."""
+    """Nothing is folded unless the student's route leads through lessons to this brief, or to the
+    lesson of an easy one. A chapter of the shop opens its own components.
+    """
     line = Line("brief", brief.slug)
     before = list(takewhile(lambda step: step.line != line, path.steps))
-    if not 0 < len(before) < len(path.steps):
+    is_reached = len(before) < len(path.steps) or is_first_design(path, brief)
+    if brief.chapter or not (before and is_reached):
         return {"parts": [], "settings": []}
     taught = {one.slug for one in Summary(path=path, route=path.route, steps=before).concepts}
     parts = ["people", *select_untaught(PARTS, taught)]  # every design begins with its clients
     return {"parts": parts, "settings": select_untaught(SETTINGS, taught)}
+
+
+def is_first_design(path: Path, brief: Brief) -> bool:
+    listing = listings()["brief"].get(brief.slug)
+    return bool(listing and listing.difficulty == "easy" and path.list_pages(listing.lesson))
 
 
 def select_untaught(concepts: dict[str, str], taught: Collection[str]) -> list[str]:

@@ -131,7 +131,7 @@
   search: [too many requests, "429", limit requests per user, someone sends thousands of requests, bots, token bucket, spam, credential stuffing, sliding window, fixed window, limit_req]
   section: rate-limiting
   labs: [ratelimit]
-  needs: [backpressure, api-gateway, race-condition]
+  needs: [authentication]
   definition: >-
     Capping how many requests each client may make per unit of time. A token bucket with capacity $b$ and refill rate $r$ passes at most $b + rT$
     requests in any $T$ seconds. Fixed and sliding windows count requests, and a leaky bucket smooths bursts into a constant rate.
@@ -141,7 +141,7 @@
   search: [DDoS, attack with many requests, hacker floods my site, thousands of requests, botnet, site attacked, throttling, IP filtering, SYN flood, amplification, denial of service]
   section: ddos
   labs: [ratelimit]
-  needs: [rate-limiting, attacks, cdn]
+  needs: [rate-limiting, api-gateway, backpressure, race-condition, attacks, cdn]
   definition: >-
     A distributed denial-of-service (DDoS) attack floods a service from many machines to exhaust its bandwidth, its connections or its expensive
     endpoints. A large anycast network absorbs the flood before it reaches the origin, and throttling and IP filtering handle the rest.

@@ -43,8 +43,13 @@ def check_route(
             yield f"there is no {line}"
         elif step.line != line:
             yield f"{line.name} does not begin a page, but is part of {step.name}"
+    known = {concept.slug for concept in concepts}
     named = {line.name.partition("/")[0] for line in route.lines if line.kind == "page"}
     steps = list_steps(route, course)
+    for step in steps:
+        for slug in step.chapter.concepts if step.chapter else ():
+            if slug not in known:
+                yield f"{step.line} needs {slug}, which is not a concept"
     for gap in find_gaps(steps, concepts, course, map_topics(texts, course)):
         # A site's own lesson may build on any page.
         if route.other_lessons != "main" or gap.step.lesson in named:
@@ -96,6 +101,8 @@ def list_needs(step: Step, taught: Sequence[Concept], topics: Topics) -> Iterato
     if step.kind == "exercise":
         practised = list_cards("exercise")[step.name].listing.concepts
         yield from ((f"{step.line} needs", slug) for slug in practised)
+    if step.chapter:
+        yield from ((f"{step.line} needs", slug) for slug in step.chapter.concepts)
 
 
 def outline_texts(texts: Mapping[str, Text]) -> tuple[Outline, ...]:

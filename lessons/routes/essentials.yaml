@@ -1,5 +1,5 @@
 title: Essentials
-summary: The central ideas of every lesson, with live labs, one real system, one night on call and one design.
+summary: The central ideas of every lesson, with live labs, one real system, one night on call and a shop that you grow.
 other_lessons: main
 steps:
   # 8.0
@@ -9,15 +9,18 @@ steps:
   - page: 8.0/distance
   - incident: five-minutes
   - exercise: echo
+  - brief: shop-0
 
   # 8.1
   - page: 8.1/whole
   - page: 8.1/stale
+  - brief: shop-1
 
   # 8.2
   - page: 8.2/hurt
   - page: 8.2/partial
   - page: 8.2/race
+  - brief: shop-2
 
   # 8.3
   - page: 8.3/hard
@@ -28,6 +31,7 @@ steps:
   - page: 8.3/rebalancing
   - page: 8.3/order
   - page: 8.3/transactions
+  - brief: shop-3
 
   # 8.4
   - page: 8.4/click
@@ -36,12 +40,14 @@ steps:
   - page: 8.4/failure
   - page: 8.4/idempotency
   - page: 8.4/history
+  - brief: shop-4
 
   # 8.5
   - page: 8.5/hard
   - page: 8.5/election
   - page: 8.5/write
   - page: 8.5/etcd
+  - brief: shop-5
 
   # 8.6
   - page: 8.6/input
@@ -49,27 +55,31 @@ steps:
   - page: 8.6/breaker
   - page: 8.6/on-call
   - incident: first-night
+  - brief: shop-6
 
   # 8.7
   - page: 8.7/cloud
   - page: 8.7/zones
   - page: 8.7/lb-strategies
+  - brief: shop-7
 
   # 8.8
   - page: 8.8/one-digit
   - page: 8.8/authentication
+  - page: 8.8/rate-limiting
   - page: 8.8/zero-trust
+  - brief: shop-8
 
   # 8.9
   - page: 8.9/yesterday
   - page: 8.9/percentiles
   - page: 8.9/bottleneck
   - page: 8.9/layers
+  - brief: shop-9
 
   # 8.10
   - page: 8.10/sheet
-  - page: 8.10/studio
-  - brief: shop
+  - brief: shop-10
 
 former_pages:
   0.5.0: [
@@ -97,4 +107,23 @@ former_pages:
     8.8/one-digit, 8.8/authentication, 8.8/zero-trust,
     8.9/yesterday, 8.9/percentiles, 8.9/bottleneck, 8.9/layers,
     8.10/sheet, 8.10/studio,
+  ]
+  0.7.1: [
+    8.0/stops, 8.0/sync, 8.0/talk, 8.0/distance,
+    8.1/whole, 8.1/stale,
+    8.2/hurt, 8.2/partial, 8.2/race,
+    8.3/hard, 8.3/copies, 8.3/partition, 8.3/split-brain, 8.3/sharding, 8.3/rebalancing, 8.3/order, 8.3/transactions,
+    8.4/click, 8.4/delay, 8.4/order, 8.4/failure, 8.4/idempotency, 8.4/history,
+    8.5/hard, 8.5/election, 8.5/write, 8.5/etcd,
+    8.6/input, 8.6/timeouts, 8.6/breaker, 8.6/on-call,
+    8.7/cloud, 8.7/zones, 8.7/lb-strategies,
+    8.8/one-digit, 8.8/authentication, 8.8/zero-trust,
+    8.9/yesterday, 8.9/percentiles, 8.9/bottleneck, 8.9/layers,
+    8.10/sheet, 8.10/studio,
+  ]
+
+tasks_added_after:
+  0.7.1: [
+    brief: shop-0, brief: shop-1, brief: shop-2, brief: shop-3, brief: shop-4, brief: shop-5,
+    brief: shop-6, brief: shop-7, brief: shop-8, brief: shop-9, brief: shop-10,
   ]

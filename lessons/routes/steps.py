@@ -13,6 +13,7 @@ from typing import Any
 
 from django.urls import reverse
 
+from labs.catalog.studio.chapter import Chapter
 from labs.exercises import registry
 from labs.pages.cards import Card, in_course_order
 from labs.pages.cards import Kind as CardKind
@@ -67,6 +68,12 @@ class Step:
     @property
     def name(self) -> str:
         return self.line.name
+
+    @property
+    def chapter(self) -> Chapter | None:
+        """What makes its brief a chapter of the student's shop."""
+        brief = library.briefs().get(self.name) if self.kind == "brief" else None
+        return (brief.chapter or None) if brief else None
 
 
 def outline_open_pages(user: Any, lessons: Iterable[Lesson]) -> tuple[Outline, ...]:
@@ -167,14 +174,15 @@ def find_step(line: Line, course: Sequence[Outline]) -> Step | None:
 
 
 def list_whole_lesson(lesson: Outline, optional: bool) -> Iterator[Step]:
-    """Its pages and quizzes, then whatever the galleries list under it."""
+    """Its pages and quizzes, whatever the galleries list under it, and last its chapter."""
     for page in lesson.shape.pages:
         if optional or not page.optional:
             yield from list_page_steps(lesson, page, quick_only=False)
-    for kind in ("lab", "exercise", "brief", "incident"):
-        for card in list_cards(kind).values():
-            if card.listing.lesson == lesson.number:
-                yield replace(make_card_step(card), lesson=lesson.number)
+    kinds: tuple[CardKind, ...] = ("lab", "exercise", "brief", "incident")
+    cards = (card for kind in kinds for card in list_cards(kind).values())
+    tasks = [make_card_step(card) for card in cards if card.listing.lesson == lesson.number]
+    for step in sorted(tasks, key=lambda step: step.chapter is not None):
+        yield replace(step, lesson=lesson.number)
 
 
 def list_page_steps(lesson: Outline, page: Page, quick_only: bool) -> Iterator[Step]:

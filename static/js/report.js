@@ -1,5 +1,5 @@
 // @ts-check
-// The last page of a route: printing it, copying its link, and the name on it.
+// A page of results: printing it, copying its link, and the name on it.
 
 for (const button of document.querySelectorAll("[data-print]")) {
   button.removeAttribute("hidden");

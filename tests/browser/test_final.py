@@ -55,17 +55,21 @@ def test_from_the_final_to_a_revoked_link(page, live_site):
     expect(page.locator(".report-revisits li")).to_have_count(3)
     expect(page.locator(".report-revisits li").first).to_contain_text("Lost marks in the final")
 
-    page.get_by_role("button", name="Print").wait_for()
+    page.get_by_role("button", name="Print these results").wait_for()
+    assert violations(page, "results") + in_the_dark(page, "results") == []
+    page.get_by_role("link", name="Choose what to show").click()
+    expect(page.locator(".report")).to_be_hidden()
+    page.get_by_label("The subjects that you passed").check()
     page.get_by_label("Name on the page").fill("Alice")
     page.emulate_media(media="print")
     expect(page.locator(".report")).to_contain_text("Alice")
-    expect(page.locator("#share")).to_be_hidden()
+    expect(page.locator(".report-sharing")).to_be_hidden()
     page.emulate_media(media="screen")
 
     page.get_by_role("button", name="Create a link").click()
     link = page.get_by_label("Link to").input_value()
     assert page.evaluate("document.documentElement.scrollWidth") <= 320
-    assert violations(page, "results") + in_the_dark(page, "results") == []
+    assert violations(page, "sharing") + in_the_dark(page, "sharing") == []
     assert "not supervised" in page.request.get(link).text()
     page.get_by_role("button", name="Revoke the link").click()
     page.get_by_text("The link is revoked").wait_for()

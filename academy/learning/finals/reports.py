@@ -1,7 +1,7 @@
 """Builds the report on a route's last page.
 
-A report is plain data, because a shared link stores a copy. Stored copies must stay readable, so
-only ever add fields, each with a default.
+A report is plain data, because the links of earlier releases store a copy. Those must stay
+readable, so only ever add fields, each with a default.
 """
 
 from __future__ import annotations

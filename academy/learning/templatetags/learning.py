@@ -11,6 +11,7 @@ from academy.learning.agendas import Agenda, Assignment, find_agenda, group_work
 from academy.learning.finals.papers import find_current_final
 from academy.learning.page_list import PageList, build_page_list
 from academy.learning.paths import Path, Turn, find_path
+from academy.learning.shop_story import name_chapter
 from academy.learning.staff_menu import StaffMenu, build_menu, find_lesson_path
 from academy.learning.summaries import KINDS, Count, Summary, sum_up_route
 from academy.learning.taught import list_untaught
@@ -146,6 +147,8 @@ def step_label(step: Step, number: str = "") -> str:
     """Its title, with its kind if it is a task and its lesson if that is not lesson `number`."""
     if step.kind == "page":
         return step.title if step.listed_in == number else f"{step.listed_in} {step.title}"
+    if step.chapter:
+        return f"{step.title} (your shop, {name_chapter(step)})"
     return step.title if step.kind == "quiz" else f"{step.title} ({KINDS[step.kind][0]})"
 
 

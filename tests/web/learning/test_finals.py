@@ -3,15 +3,17 @@
 import random
 from datetime import timedelta
 
+import msgspec
 import pytest
 from django.db.models import F
 from django.test import Client
 from django.utils import timezone
 
-from academy.learning.finals import evidence, papers, views
+from academy.learning.finals import evidence, papers
 from academy.learning.finals.evidence import Answer
 from academy.learning.models import SharedReport
 from academy.learning.paths import Path
+from academy.learning.sharing import views
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
@@ -61,8 +63,8 @@ def take_final(client, knows="q-", route=""):
     return client.get(next_on(client, f"/attempts/{attempt.pk}/")).context["report"]
 
 
-def share(client, name=""):
-    client.post(f"{END}share/", {"name": name})
+def share(client):
+    client.post(f"{END}share/", {"part": "subjects"})
     return f"/path/shared/{SharedReport.objects.get().key}/"
 
 
@@ -149,7 +151,7 @@ def test_results_and_plans_keep_a_page_that_leaves_the_route(hers, bob, taught):
     before, link = take_final(hers), share(hers)
     files.list_routes()["essentials"] = make_route("essentials", "page 9.1/c", "page 9.2/a")
     assert hers.get(END).context["report"].subjects == before.subjects
-    assert hers.get(link).context["report"] == before
+    assert hers.get(link).context["showcase"].subjects == before.abilities
     assert [step.name for step in Path(bob).steps] == ["9.1/a"]
 
 
@@ -190,27 +192,33 @@ def test_a_plan_has_its_own_final_which_outlasts_the_term(hers, alice, bob, taug
     assert as_user(bob).get(END + query).status_code == 404
 
 
-def test_a_link_shows_a_copy_until_its_owner_revokes_it(hers, alice, bob, as_user, monkeypatch):
-    stranger = Client()
-    for client in (hers, stranger):
-        client.post(f"{END}share/")
-    assert not SharedReport.objects.exists()
-    accept_design(alice)
-    take_final(hers)
-    link = share(hers, "<b>A.")
+def test_a_link_shows_the_passed_subjects_and_no_others(hers):
+    report = take_final(hers)
+    link = share(hers)
+    assert len(report.abilities) == 2 and "Lesson 9.2" in Client().get(link).text
     take_final(hers, "nothing")
+    assert "Lesson 9.2" in Client().get(link).text
+    assert hers.get("/path/share/").context["showcase"].subjects == []
+
+
+def test_a_link_of_an_earlier_release_stays_as_it_is(hers, alice, monkeypatch):
+    accept_design(alice)
+    content = msgspec.to_builtins(take_final(hers))
+    old = SharedReport.objects.create(user=alice, route="essentials", name="<b>A.", content=content)
+    stranger, link = Client(), f"/path/shared/{old.key}/"
+    hers.post(f"{END}share/", {"part": "subjects"})
+    assert SharedReport.objects.count() == 2
     page = stranger.get(link).text
     assert all(
         text in page for text in ("not supervised", "&lt;b&gt;A.", "&lt;i&gt;Orders", "100 %")
     )
     assert alice.username not in page and "hidden-scenario" not in page
-    assert share(hers) == link and "50 %" in stranger.get(link).text
+    assert stranger.post(f"{link}run/").status_code == 404
     monkeypatch.setattr(views, "why_embargoed", lambda user, slug: "A class takes it.")
     assert "Orders" not in stranger.get(link).text
-    for client, status in ((stranger, 200), (as_user(bob), 200), (hers, 404)):
-        client.post(f"{END}revoke/", {"key": link.split("/")[-2]})
-        assert stranger.get(link).status_code == status
-    assert share(hers) != link
+    assert link in hers.get("/path/share/").text
+    hers.post(f"{END}revoke/", {"key": old.key})
+    assert stranger.get(link).status_code == 404
 
 
 def test_a_graded_design_appears_when_its_assignment_has_closed(hers, alice, taught):

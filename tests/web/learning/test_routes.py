@@ -409,6 +409,8 @@ def test_a_sites_own_route_is_read_and_a_broken_one_is_reported(tmp_path, monkey
         (["page 9.1/c", "page 9.1/b"], "lock on page 9.1/c needs majority"),
         (["page 9.1/a"], "q-votes in quiz check-9-1 asks about majority"),
         (["exercise raft-election", "page 9.1/b"], "exercise raft-election needs majority"),
+        (["brief shop-5", "page 9.1/b"], "brief shop-5 needs majority, but its page 9.1/b does"),
+        (["brief shop-8"], "brief shop-8 needs rate-limiting, which is not a concept"),
         (["page 9.1/b", "brief palace"], "there is no brief palace"),
         (["page 9.1/b", "page 9.1/z"], "there is no page 9.1/z"),
         (["page 9.1/b", "page 9.1/a", "page 9.1/c", "exercise raft-election"], None),
@@ -419,6 +421,7 @@ def test_the_check_finds_what_a_route_relies_on_but_skipped(lines, problem):
     taught = [
         Concept(slug="majority", section="b", **common),
         Concept(slug="lock", section="c", needs=("majority",), **common),
+        *(Concept(slug=slug, section="", **common) for slug in ("split-brain", "raft-election")),
     ]
     found = list(checks.check_route(make_route("r", *lines), taught, {"9.1": parse(write_first())}))
     assert [what[: len(problem or "")] for what in found] == ([problem] if problem else [])
@@ -433,7 +436,7 @@ def test_no_route_of_the_course_relies_on_a_page_that_it_skipped():
     assert checks.check_routes(concepts.every(), texts) == []
     course = checks.outline_texts(texts)
     steps = {slug: list_steps(route, course) for slug, route in files.list_routes().items()}
-    assert 5.5 <= count_minutes(steps["essentials"]) / 60 <= 7.75
+    assert 5.5 <= count_minutes(steps["essentials"]) / 60 <= 9.5
     assert 13.5 <= count_minutes(steps["build-it"]) / 60 <= 16.5
     everything = {step.line for step in steps["whole-module"]}
     assert everything >= {
@@ -457,7 +460,8 @@ def test_next_alone_leads_from_the_home_page_through_all_of_essentials(client, a
     assert {address.split("/")[2] for address in walked if "/page/" in address} == set(
         Lesson.objects.values_list("number", flat=True)
     )
-    assert {"/exercises/echo/", "/studio/briefs/shop/"} <= set(walked)
+    assert "/exercises/echo/" in walked and "/studio/briefs/shop/" not in walked
+    assert walked[-1] == "/studio/briefs/shop-10/"
     landing = Client().post("/accounts/guest/", follow=True)
     assert landing.redirect_chain[-1][0] == walked[0]
     assert 'id="lab-first-story"' not in landing.text, "the home page has told that story"

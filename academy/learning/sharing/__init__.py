@@ -1,0 +1,1 @@
+"""The page that a student shares: `showcases` gathers their work, and `views` shows it."""
