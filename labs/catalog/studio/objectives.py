@@ -107,8 +107,12 @@ class ObjectivesMet(Invariant):
             if active.is_rehearsed:
                 missed = Harm.measure(simulation).subtract(active.harm).list_anomalies() + missed
                 outcome, text = _result(simulation, active) if is_over else _interim(active, missed)
-                report = {"rehearsal": outcome, "rehearsal_text": text, "rehearsal_over": is_over}
-                generators[0].disk.rehearsal = report | _count_customers(stats)
+                generators[0].disk.rehearsal = {
+                    "rehearsal": outcome,
+                    "rehearsal_text": text,
+                    "rehearsal_over": is_over,
+                    **_count_customers(stats),
+                }
                 if is_over:
                     simulation.note(generators[0].config.id, "rehearsed", {"result": text})
             if is_over:
