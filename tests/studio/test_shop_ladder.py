@@ -17,6 +17,7 @@ from tests.tiers import choose_breadth, sample
 pytestmark = pytest.mark.slow
 
 CHAPTERS = list_chapters()
+MACHINE_DOLLARS = 60  # the rent of a small one
 NUMBERS = range(len(CHAPTERS))
 CAUSES = (  # what the judge says of the design that arrives in each chapter
     "Shop is a single point of failure",
@@ -34,7 +35,7 @@ CAUSES = (  # what the judge says of the design that arrives in each chapter
 
 
 def play_trouble(design, brief):
-    """Returns the runs in which the first and the second region, zone or machine is lost."""
+    """Plays two runs, in which the first and the second region, zone or machine is lost."""
     scenarios = {one.name: one for one in (ORDINARY_DAY, *brief.days)}
     return (play(design, brief, scenarios[brief.chapter.trouble], 1, turn) for turn in (0, 1))
 
@@ -87,24 +88,24 @@ def test_each_budget_rises_by_at_least_the_price_of_our_step():
 
 
 def list_enlargements(design, brief):
-    """Every way to have more or larger machines whose rent alone is within the budget."""
+    """Every way to spend the whole budget on the rent of the service and the database."""
 
     def list_choices(box):
-        if box.type.placed != "zones":
+        if box.part not in ("service", "fleet", "database"):
             return [box]
         sizes = ["small", "medium", "large"]
         grown = [box.having(size=size) for size in sizes[sizes.index(box["size"]) :]]
         if box.part == "database":
             return grown
         most = {"most": 16} if box.part == "fleet" else {}
-        counts = range(box["machines"], box["machines"] + 4)
+        counts = range(box["machines"], 17)
         return [one.having(machines=count, **most) for one in grown for count in counts]
 
     priced = [
         [(one, quote(one, brief)["rent"]) for one in list_choices(box)] for box in design.boxes
     ]
     for choice in product(*priced):
-        if sum(rent for _, rent in choice) <= brief.budget_dollars:
+        if 0 <= brief.budget_dollars - sum(rent for _, rent in choice) < 2 * MACHINE_DOLLARS:
             yield replace(design, boxes=tuple(box for box, _ in choice))
 
 

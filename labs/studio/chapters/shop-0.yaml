@@ -16,8 +16,8 @@ chapter:
       A spare machine helps only if requests can reach it. Customers know one address, so something
       at that address must choose a machine that works.
     - >-
-      Select Shop and set Machines to 2. Add a Load balancer, and wire Customers to it and it to
-      Shop. Then remove the wire from Customers to Shop.
+      Select Shop, and set Machines to 2. Then add a Load balancer, which belongs between Customers
+      and Shop.
   concepts: [single-point-of-failure]
   parts: [balancer, service, database]
   settings: [service.machines, service.size, database.size]

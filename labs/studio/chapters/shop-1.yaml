@@ -4,6 +4,8 @@ story: >-
   The catalogue has grown, and every page now runs a slow query for teas that hardly ever change. At
   seven this evening your first newsletter goes out, and four times as many customers as usual click
   on it at once.
+not_judged: >-
+  Writes do not invalidate the cache, and nothing checks which price a customer saw.
 chapter:
   lesson: "8.1"
   trouble: newsletter
@@ -17,8 +19,8 @@ chapter:
       The budget does not pay for a database that is large enough. Keep its answers somewhere
       cheaper, where the shop looks first.
     - >-
-      Add a Cache, and wire Shop to it. Keep the wire to Database, which still gets the orders and
-      the cache misses.
+      Select Shop, and add a Cache. The wire to Database stays, because it still carries the orders
+      and the cache misses.
   concepts: [full-stack-distributed, cache-invalidation]
   parts: [cache]
   settings: [cache.machines, cache.size, cache.ttl_s]

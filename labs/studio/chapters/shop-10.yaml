@@ -4,6 +4,8 @@ story: >-
   The shop now pays several salaries, so you have rented a standby in London, with one machine for
   the shop and two that replicate the database. Nobody has ever tried it. Tonight a storm takes all
   three zones of Washington off the network.
+not_judged: >-
+  Traffic between regions is free. A lost region returns with its queue, in time for its payments.
 chapter:
   lesson: "8.10"
   trouble: dead-region
@@ -16,12 +18,11 @@ chapter:
       request to London, and then count the votes that are left without Washington.
     - >-
       The CDN can send requests to another region, if they all pass through it. The database needs a
-      majority without either region, so the two need equally many votes, and the deciding vote
+      majority without either region, so give them the same number of votes. The deciding vote
       belongs in a third.
     - >-
-      Wire CDN to Standby shop, and let Customers call only CDN. Then select Database, and set
-      Replicas to 1, its zones to a and b, and Witness to toronto. That makes two votes in
-      Washington, two in London and one in Toronto.
+      Connect CDN to Standby shop. Then select Database, set Replicas to 1 and Witness to Toronto,
+      and untick zone c. That makes two votes in Washington, two in London and one in Toronto.
   concepts: [design-blueprint, latency-distance, majority, split-brain]
   parts: [dns]
   settings: [dns.ttl_s, balancer.region, gateway.region, service.region, fleet.region, queue.region,
@@ -30,9 +31,9 @@ chapter:
   teaser: A storm takes a whole region off the network.
   delivers:
     boxes:
-      - {id: standby, part: service, name: Standby shop, y: 420, region: london,
+      - {id: standby, part: service, name: Standby shop, y: 480, region: london,
          settings: {size: medium}}
-      - {id: replica, part: database, name: Standby database, x: 240, y: 420, region: london,
+      - {id: replica, part: database, name: Standby database, x: 240, y: 480, region: london,
          zones: [b, c], settings: {replicas: 1, witness: none}}
     wires:
       - {id: standby-replica, source: standby, target: replica}

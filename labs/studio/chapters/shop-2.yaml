@@ -25,7 +25,7 @@ chapter:
   teaser: You add reviews from another company, and that company has a bad day.
   delivers:
     boxes:
-      - {id: reviews, part: provider, name: Reviews, x: 240, y: 140, settings: {provider: reviews}}
+      - {id: reviews, part: provider, name: Reviews, x: 240, y: 160, settings: {provider: reviews}}
     wires:
       - {id: service-reviews, source: service, target: reviews}
 users:

@@ -4,6 +4,8 @@ story: >-
   Customers now pay by card, and the shop calls the payment provider while they wait. On the last
   evening of the month, half the country is paying for something. The provider slows to a crawl, and
   your customers stare at a spinner.
+not_judged: >-
+  No card is ever declined, and the order in which payments finish does not matter.
 chapter:
   lesson: "8.4"
   trouble: slow-payment
@@ -19,8 +21,8 @@ chapter:
       A queue holds jobs, and workers do them. A job that was not acknowledged is delivered again,
       so the provider must be able to recognise a repeated charge.
     - >-
-      Add a Queue and Workers, and wire Shop to Queue, Queue to Workers, and Workers to Payment.
-      Then select Customers, and set Idempotency key to per-operation.
+      Select Payment and add a Queue, which comes with its Workers. Then select Customers, and set
+      “Idempotency key” to per-operation.
   concepts: [propagation-delay, idempotency, delivery-guarantees]
   parts: [queue, workers]
   settings: [people.idempotency_key, queue.at_once, workers.machines, workers.size]
@@ -28,7 +30,7 @@ chapter:
   teaser: Customers start to pay by card, and the payment provider cannot keep up.
   delivers:
     boxes:
-      - {id: payment, part: provider, name: Payment, x: 240, y: 280, settings: {provider: payment}}
+      - {id: payment, part: provider, name: Payment, x: 240, y: 320, settings: {provider: payment}}
     wires:
       - {id: service-payment, source: service, target: payment}
 users:

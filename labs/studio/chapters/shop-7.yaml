@@ -18,9 +18,8 @@ chapter:
       Let the number of the shop's machines follow the load. Then spread the shop and the database
       over zones, so that the database keeps its majority whichever zone fails.
     - >-
-      Change the type of Shop to Autoscaled fleet, and give it the zones a and b. Give Database the
-      zones a, b and c. If your shop cannot do without its cache, that needs two machines in two
-      zones as well.
+      Select Shop, set Type to Autoscaled fleet, and tick the Zones a and b. For Database, tick a, b
+      and c. If your shop cannot do without its cache, that needs two machines in two zones as well.
   concepts: [cloud, regions-zones]
   parts: [fleet]
   settings: [fleet.machines, fleet.most, fleet.busy_percent, fleet.size, fleet.zones, service.zones,

@@ -1,8 +1,10 @@
 slug: shop-8
 title: The bots
 story: >-
-  A rival wants your prices. Two bots start to crawl the shop, with many times the traffic of all
+  A rival wants your prices. Two bots start to crawl the shop, with fifteen times the traffic of all
   your customers together. They ask for pages that nobody else wants, so the cache has none of them.
+not_judged: >-
+  The bots use two addresses and only read. Nobody tries to log in or to steal data.
 chapter:
   lesson: "8.8"
   trouble: bots
@@ -15,8 +17,8 @@ chapter:
       A customer sends a request now and then, and each bot sends more than a hundred in a second.
       Refuse the excess of each user before it costs any work.
     - >-
-      Add a Rate limiter between Customers and Load balancer, and remove the wire that bypasses it.
-      Its default of 5 requests per second for each user is enough.
+      Add a Rate limiter, which belongs between Customers and Load balancer. Its default of 5
+      requests per second for each user is enough.
   concepts: [rate-limiting]
   parts: [gateway]
   settings: [gateway.per, gateway.requests, gateway.burst]

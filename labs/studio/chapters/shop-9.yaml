@@ -18,8 +18,7 @@ chapter:
       Photos are the same for everybody, so they need not cross an ocean each time. Orders are
       writes, so no cache or follower can take them off the leader.
     - >-
-      Add a CDN between Customers and Rate limiter, and remove the wire that bypasses it. Then
-      select Database and set Size to medium.
+      Add a CDN, which belongs right behind Customers. Then select Database, and set Size to medium.
   concepts: [percentiles, bottleneck, cache-layers]
   parts: [cdn]
   settings: [cdn.ttl_s, database.shards]

@@ -21,10 +21,10 @@ alternative_reasons: >-
 alternative:
   boxes:
     - {id: people, part: people, name: Customers, x: 0, y: 0}
-    - {id: shop, part: service, name: Shop, x: 480, y: -70}
+    - {id: shop, part: service, name: Shop, x: 480, y: -80}
     - {id: database, part: database, name: Database, x: 720, y: 0}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: shop-2, part: service, name: Second shop, x: 480, y: 70}
+    - {id: shop-2, part: service, name: Second shop, x: 480, y: 80}
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}

@@ -11,7 +11,7 @@ design:
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}
@@ -27,7 +27,7 @@ alternative:
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 960, y: 0}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160}
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}

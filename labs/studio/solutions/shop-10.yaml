@@ -10,22 +10,21 @@ design:
   boxes:
     - {id: people, part: people, name: Customers, x: -480, y: 0,
        settings: {idempotency_key: per-operation}}
-    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
-       most: 8}}
-    - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b],
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2}}
+    - {id: database, part: database, name: Database, x: 1440, y: 0, zones: [a, b],
        settings: {replicas: 1, synchronous: true, failover: majority, size: medium,
        witness: toronto}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
-    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
-    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
-    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 320, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 320}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 320}
     - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0}
     - {id: cdn, part: cdn, name: CDN, x: -240, y: 0, settings: {ttl_s: 3600}}
-    - {id: standby, part: service, name: Standby shop, x: 480, y: 420, region: london,
+    - {id: standby, part: service, name: Standby shop, x: 480, y: 480, region: london,
        settings: {size: medium}}
-    - {id: replica, part: database, name: Standby database, x: 720, y: 420, region: london,
+    - {id: replica, part: database, name: Standby database, x: 1440, y: 480, region: london,
        zones: [b, c], settings: {size: medium, synchronous: true, failover: majority, replicas: 1}}
   wires:
     - {id: shop-database, source: shop, target: database}
@@ -52,21 +51,20 @@ alternative:
   boxes:
     - {id: people, part: people, name: Customers, x: -480, y: 0,
        settings: {idempotency_key: per-operation}}
-    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
-       most: 8}}
-    - {id: database, part: database, name: Database, x: 720, y: 0, zones: [c],
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2}}
+    - {id: database, part: database, name: Database, x: 1440, y: 0, zones: [c],
        settings: {synchronous: true, failover: majority, size: medium, witness: toronto}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
-    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
-    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
-    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 320, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 320}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 320}
     - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0}
     - {id: cdn, part: cdn, name: CDN, x: -240, y: 0, settings: {ttl_s: 3600}}
-    - {id: standby, part: service, name: Standby shop, x: 480, y: 420, region: london,
+    - {id: standby, part: service, name: Standby shop, x: 480, y: 480, region: london,
        settings: {size: medium}}
-    - {id: replica, part: database, name: Standby database, x: 720, y: 420, region: london,
+    - {id: replica, part: database, name: Standby database, x: 1440, y: 480, region: london,
        zones: [b], settings: {size: medium, synchronous: true, failover: majority}}
   wires:
     - {id: shop-database, source: shop, target: database}

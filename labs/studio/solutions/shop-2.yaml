@@ -12,8 +12,8 @@ design:
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}
@@ -29,8 +29,8 @@ alternative:
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}

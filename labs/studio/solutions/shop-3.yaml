@@ -11,8 +11,8 @@ design:
     - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 1,
        synchronous: true}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}
@@ -28,8 +28,8 @@ alternative:
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0, settings: {synchronous: true}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
     - {id: follower, part: database, name: Follower, x: 960, y: 0, settings: {synchronous: true}}
   wires:
     - {id: shop-database, source: shop, target: database}

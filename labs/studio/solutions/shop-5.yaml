@@ -13,11 +13,11 @@ design:
     - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 2,
        synchronous: true, failover: majority}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
-    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
-    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
-    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 320, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 320}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 320}
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}
@@ -38,11 +38,11 @@ alternative:
     - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 1,
        synchronous: true, failover: majority, witness: washington}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
-    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
-    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
-    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 320, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 320}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 320}
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}

@@ -1,8 +1,8 @@
 reasons: >-
-  A large photo needs several round trips, and no machine makes the way to Sydney shorter, so a CDN
-  serves the photos from nearby. The other bottleneck was the database's leader, which must apply
-  every order. We doubled its cores, which is the simplest remedy as long as a larger machine
-  exists.
+  A large photo needs several round trips, and no machine makes the way to Sydney shorter. A CDN
+  therefore serves the photos from nearby, and keeps them for an hour. The other bottleneck was the
+  database's leader, which must apply every order. We doubled its cores, which is the simplest
+  remedy as long as a larger machine exists.
 cost: >-
   All three machines of the database double in price, and a photo that you replace stays in the CDN
   until it expires.
@@ -10,16 +10,15 @@ design:
   boxes:
     - {id: people, part: people, name: Customers, x: -480, y: 0,
        settings: {idempotency_key: per-operation}}
-    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
-       most: 8}}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
        settings: {replicas: 2, synchronous: true, failover: majority, size: medium}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
-    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
-    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
-    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 320, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 320}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 320}
     - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0}
     - {id: cdn, part: cdn, name: CDN, x: -240, y: 0, settings: {ttl_s: 3600}}
   wires:
@@ -40,16 +39,15 @@ alternative:
   boxes:
     - {id: people, part: people, name: Customers, x: -480, y: 0,
        settings: {idempotency_key: per-operation}}
-    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2,
-       most: 8}}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b], settings: {machines: 2}}
     - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
        settings: {replicas: 2, synchronous: true, failover: majority, shards: 2}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -140, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 140, settings: {provider: reviews}}
-    - {id: payment, part: provider, name: Payment, x: 1200, y: 280, settings: {provider: payment}}
-    - {id: queue, part: queue, name: Queue, x: 720, y: 280}
-    - {id: workers, part: workers, name: Workers, x: 960, y: 280}
+    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
+    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
+    - {id: payment, part: provider, name: Payment, x: 1200, y: 320, settings: {provider: payment}}
+    - {id: queue, part: queue, name: Queue, x: 720, y: 320}
+    - {id: workers, part: workers, name: Workers, x: 960, y: 320}
     - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0}
     - {id: cdn, part: cdn, name: CDN, x: -240, y: 0, settings: {ttl_s: 3600}}
   wires:
