@@ -10,9 +10,9 @@ from django.core.management.base import CommandError
 
 from academy.management.commands import prepare
 from academy.models import Preparation
-from academy.operations.archive import load
+from academy.operations.archive import load, versions
 from academy.operations.archive.file import ArchiveError
-from academy.operations.upgrade import attempt, versions
+from academy.operations.upgrade import attempt
 from academy.site import health
 from lessons.publishing import revisions
 from tests.web.learning.small_course import write_lesson

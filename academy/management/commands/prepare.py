@@ -19,10 +19,10 @@ from django.db.migrations.executor import MigrationExecutor
 
 from academy.jobs.advisory_lock import advisory_lock
 from academy.monitoring.workers import forget_workers
+from academy.operations.archive import versions
 from academy.operations.archive.load import known, named
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.processes import error_message
-from academy.operations.upgrade import versions
 from academy.operations.upgrade.attempt import Upgrade
 from academy.quizzes.preparation.tasks import stock_set_quizzes
 from academy.runtime.paths import HERE, TYPED, command_line

@@ -10,11 +10,10 @@ from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
 from psycopg import sql
 
-from academy.operations.archive import file
+from academy.operations.archive import file, versions
 from academy.operations.archive.backup import COLUMNS, list_site_tables, names, tables
 from academy.operations.archive.file import ArchiveError, Manifest
 from academy.operations.archive.schema import migrate_atomically
-from academy.operations.upgrade import versions
 from academy.site.database.roles import grant_jail_rights
 from academy.version import VERSION
 

@@ -25,11 +25,11 @@ from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
 from academy.backups.files import rotate_upgrade_backups
+from academy.operations.archive import versions
 from academy.operations.archive.backup import backup, stamped
 from academy.operations.archive.schema import migrate_atomically
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.maintenance import UP_OPTIONS
-from academy.operations.upgrade import versions
 from academy.operations.upgrade.checkout import ask_git, find_old_revision
 from academy.operations.upgrade.record import Record, read_record, write_record
 from academy.operations.upgrade.report import describe_error, describe_failure

@@ -10,7 +10,7 @@ from django.db.models import F
 
 from academy.jobs.models import Job
 from academy.management.commands import prepare
-from academy.operations.upgrade.versions import record_version
+from academy.operations.archive.versions import record_version
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.preparation import demand, tasks
