@@ -33,7 +33,8 @@ STOP_GRACE_S = 3  # for a page that has begun, which would otherwise end in a ba
 UNQUEUED = ("/healthz", "/readyz", "/statusz", "/metrics")  # a monitor needs its answer at once
 URGENT_VISITORS_MAX = 8  # about half a second of work; more of them are a `rush`
 BLOCKED_PER_VISITOR_MAX = 2  # so one request that waits for a lock leaves its visitor's others free
-RETRY_S = (1, 3)  # the pause of an answer that met a lock
+RETRY_S = (1, 3)  # the pause of a request that met a lock
+READS = ("GET", "HEAD")
 STUCK_S = 60
 
 urgent_visitors: Counter[int] = Counter()  # their urgent requests that wait in this process
@@ -56,38 +57,41 @@ class PageQueue:
             return
         line = priorities.find_line(scope)
         if line is None:
-            await self.serve_page(scope, body, asyncio.ensure_future(receive()), send)
+            await self.serve(scope, body, asyncio.ensure_future(receive()), send)
         else:
             await lifespan.finish_before_exit(self.serve_answer(line, scope, body, send))
 
     async def serve_answer(
         self, line: arrivals.Line, scope: Any, body: list[Any], send: Any
     ) -> None:
-        """An answer can be sent twice, so one that met a lock begins again, with its arrival."""
         async with arrivals.announce(line):
-            since_s = clock.read_unix_s()
-            while (left_s := ANSWER.wait_s_max - arrivals.measure_wait().total_seconds()) > 0:
-                if not scope["path"].endswith(("/draft/", "/drafts/")):  # revisions order those
-                    await arrivals.wait_for_earlier(line)
-                turn = Turn(self.slots, ANSWER, since_s, priorities.identify_visitor(scope))
-                # Django cancels a request whose client has left, so it never hears of that here.
-                with suppress(lock_waits.StillLocked):
-                    return await self.serve(turn, left_s, scope, [*body], asyncio.Future(), send)
-                await asyncio.sleep(random.uniform(*RETRY_S))  # noqa: S311
-            return await busy.refuse(scope, send)
-
-    async def serve_page(
-        self, scope: Any, body: list[Any], gone: asyncio.Future[Any], send: Any
-    ) -> None:
-        priority = priorities.classify(scope)
-        since_s = busy.find_place(scope) if priority.keeps_place else clock.read_unix_s()
-        turn = Turn(self.slots, priority, since_s, priorities.identify_visitor(scope))
-        try:
-            await self.serve(turn, priority.wait_s_max, scope, body, gone, send)
-        except lock_waits.StillLocked:  # no redirect, because a form may be half carried out
-            await busy.refuse(scope, send)
+            if not scope["path"].endswith(("/draft/", "/drafts/")):  # revisions order those
+                await arrivals.wait_for_earlier(line)
+            # Django cancels a request whose client has left, so it never hears of that here.
+            await self.serve(scope, body, asyncio.Future(), send)
 
     async def serve(
+        self, scope: Any, body: list[Any], gone: asyncio.Future[Any], send: Any
+    ) -> None:
+        """`gone` resolves to the message that the client has left. A request that met a lock begins
+        again if that is safe, with its place and its arrival. Any other may be half carried out.
+        """
+        priority, visitor = priorities.classify(scope), priorities.identify_visitor(scope)
+        since_s = busy.find_place(scope) if priority.keeps_place else clock.read_unix_s()
+        until_s = time.monotonic() + priority.wait_s_max
+        try:
+            while (left_s := until_s - time.monotonic()) > 0:
+                turn = Turn(self.slots, priority, since_s, visitor)
+                with suppress(lock_waits.StillLocked):
+                    return await self.take_turn(turn, left_s, scope, [*body], gone, send)
+                if gone.done() or not (priority.is_repeatable or scope["method"] in READS):
+                    break
+                await asyncio.sleep(random.uniform(*RETRY_S))  # noqa: S311
+            return await busy.refuse(scope, send)
+        finally:
+            gone.cancel()
+
+    async def take_turn(
         self,
         turn: Turn,
         wait_s_max: float,
@@ -96,7 +100,7 @@ class PageQueue:
         gone: asyncio.Future[Any],
         send: Any,
     ) -> None:
-        """`gone` resolves to the message that the client has left. Raises StillLocked."""
+        """Raises StillLocked."""
         token = current_turn.set(turn)
         lock_token = lock_waits.on_wait.set(lambda: turn.loop.call_soon_threadsafe(turn.block))
 
@@ -115,7 +119,7 @@ class PageQueue:
                 await busy.refuse(scope, reply)
 
         try:
-            is_read = scope["method"] in ("GET", "HEAD")
+            is_read = scope["method"] in READS
             try:
                 if len(urgent_visitors) > URGENT_VISITORS_MAX:
                     await rush.prolong()
@@ -138,7 +142,6 @@ class PageQueue:
             turn.end()
             lock_waits.on_wait.reset(lock_token)
             current_turn.reset(token)
-            gone.cancel()
 
 
 class Waiter(NamedTuple):

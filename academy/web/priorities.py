@@ -19,15 +19,17 @@ class Priority:
     wait_s_max: float  # after that, the site replies that it is busy
     keeps_place: bool = False  # or else it has the browser send the request again: see `busy`
     is_urgent: bool = False  # labs and marking pause for a queue of these: see `rush`
+    is_repeatable: bool = False  # its view recognises a request that it has had before
 
 
-ANSWER = Priority(0, 300, is_urgent=True)  # it still counts if the browser has given up by then
+# It still counts if the browser has given up by then.
+ANSWER = Priority(0, 300, is_urgent=True, is_repeatable=True)
 # Many proxies give up after 60 s, and their error page does not retry.
 INVIGILATION = Priority(0, 50, keeps_place=True)
 EXAM = Priority(1, 50, keeps_place=True, is_urgent=True)
 # A class polls most in its last minutes, when receipts matter more. The next poll follows anyway.
 POLL = Priority(2, 3)
-BEGIN = Priority(3, 50, keeps_place=True, is_urgent=True)
+BEGIN = Priority(3, 50, keeps_place=True, is_urgent=True, is_repeatable=True)
 ENTRY = Priority(4, 50, keeps_place=True)
 ORDINARY = Priority(4, 50)
 # What a proxy must wait for a reply, and a supervisor for a process to stop: see `lifespan`.

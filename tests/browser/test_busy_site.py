@@ -28,12 +28,11 @@ def refuse_once(monkeypatch):
     """The next request to a path finds no free slot."""
     paths, serve = set(), page_queue.PageQueue.serve
 
-    async def serve_or_refuse(self, turn, wait_s_max, scope, body, gone, send):
+    async def serve_or_refuse(self, scope, body, gone, send):
         if scope["path"] not in paths:
-            await serve(self, turn, wait_s_max, scope, body, gone, send)
+            await serve(self, scope, body, gone, send)
             return
         paths.remove(scope["path"])
-        turn.end()
         gone.cancel()
         await busy.refuse(scope, send)
 
@@ -67,7 +66,7 @@ def test_a_lesson_and_a_new_lab_come_by_themselves(alice, live_site, refuse_once
 
 
 def test_a_student_who_is_kept_in_line_never_presses_begin_again(alice, live_site, monkeypatch):
-    serve, places = page_queue.PageQueue.serve_page, []
+    serve, places = page_queue.PageQueue.serve, []
 
     async def serve_the_third(self, scope, body, gone, send):
         if scope["path"].endswith("/begin/"):
@@ -77,7 +76,7 @@ def test_a_student_who_is_kept_in_line_never_presses_begin_again(alice, live_sit
                 return await busy.keep_in_line(scope, send, places[-1])
         return await serve(self, scope, body, gone, send)
 
-    monkeypatch.setattr(page_queue.PageQueue, "serve_page", serve_the_third)
+    monkeypatch.setattr(page_queue.PageQueue, "serve", serve_the_third)
     begin(alice, live_site)
     assert places == [places[0]] * 3 and Attempt.objects.get().school_class
 

@@ -13,7 +13,7 @@ from academy.jobs.advisory_lock import try_advisory_lock
 from academy.quizzes.attempts import endings
 from academy.quizzes.models import Attempt, QuizSchedule, ResponseEvent
 from academy.quizzes.schedules import policy
-from academy.web import lock_waits, page_queue
+from academy.web import lock_waits, page_queue, priorities
 from labs.live import redis_client
 from labs.queries import fetch_rows
 from tests.races.rounds import STUCK_S
@@ -100,9 +100,9 @@ def test_an_answer_that_begins_again_keeps_its_arrival(students, eventually, mon
     assert final.item.drafted_at < closes_at
 
 
-def test_the_wait_of_a_page_and_of_an_answer_is_limited(students, monkeypatch):
+def test_the_wait_of_a_form_and_of_an_answer_is_limited(students, monkeypatch):
     monkeypatch.setattr(lock_waits, "WAIT_S_MAX", 0.3)
-    monkeypatch.setattr(page_queue, "ANSWER", replace(page_queue.ANSWER, wait_s_max=1))
+    monkeypatch.setattr(priorities, "ANSWER", replace(priorities.ANSWER, wait_s_max=1))
     [alice] = students(1)
     with holding(alice.attempt):
         lines = [alice.save(), alice.send("POST", f"/attempts/{alice.attempt.pk}/abandon/")]
@@ -110,6 +110,20 @@ def test_the_wait_of_a_page_and_of_an_answer_is_limited(students, monkeypatch):
         assert not list_blocked()
     assert not ResponseEvent.objects.exists()
     assert status(alice.save()) == 200
+
+
+def test_a_page_and_a_beginning_queue_again(students, eventually, monkeypatch):
+    monkeypatch.setattr(lock_waits, "WAIT_S_MAX", 0.3)
+    monkeypatch.setattr(page_queue, "RETRY_S", (0, 0))
+    [alice], tries = students(1), set()
+    attempt = alice.attempt
+    Attempt.objects.update(deadline_at=policy.now())  # so its page takes the lock too
+    fields = {"class": attempt.school_class_id}
+    with holding(attempt):
+        page = alice.send("GET", f"/attempts/{attempt.pk}/")
+        begin = alice.send("POST", f"/quizzes/{attempt.quiz.name}/begin/", fields)
+        eventually("further tries", lambda: tries.update(list_blocked()) or len(tries) > 4)
+    assert (status(page), status(begin)) == (200, 302)
 
 
 def test_a_slow_statement_that_waits_for_no_lock_is_left_alone(monkeypatch):
