@@ -18,7 +18,7 @@ from academy.management.commands import prepare
 from academy.operations.launch.ports import free_port
 from academy.operations.launch.processes import Program
 from academy.operations.launch.processes.account import server_account
-from academy.operations.testing.debian_packages import find_pgbouncer
+from academy.operations.testing.debian_packages import find_system_program
 from academy.web import lock_waits
 from labs.queries import fetch_rows
 
@@ -58,7 +58,7 @@ def start_pooler(transactional_db, children, tmp_path, eventually):
     """Puts PgBouncer between this process and its database."""
 
     def start(mode):
-        program, account, port = find_pgbouncer(), server_account(), free_port()
+        program, account, port = find_system_program("pgbouncer"), server_account(), free_port()
         config = tmp_path / "pgbouncer.ini"
         config.write_text(CONFIG.format(**direct, port=port, mode=mode, sessions=SESSIONS))
         command = [program, *(["--user", account.name] if account else []), str(config)]

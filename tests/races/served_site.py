@@ -15,16 +15,20 @@ TOKEN = "t" * 32
 
 
 class Student:
-    def __init__(self, address, attempt):
+    def __init__(self, address, attempt, user=None):
         client = Client()
-        client.force_login(attempt.user)
+        client.force_login(user or attempt.user)
         self.cookie = f"sessionid={client.cookies['sessionid'].value}; csrftoken={TOKEN}"
+        self.address = address
         self.host, self.attempt, self.event = urlsplit(address).netloc, attempt, str(uuid.uuid4())
+
+    def connect(self):
+        return http.client.HTTPConnection(self.host, timeout=STUCK_S)
 
     def send(self, method, path, fields=None):
         """Returns the connection without waiting for the reply."""
-        line = http.client.HTTPConnection(self.host, timeout=STUCK_S)
-        headers = {"Cookie": self.cookie, "X-CSRFToken": TOKEN}
+        line = self.connect()
+        headers = {"Cookie": self.cookie, "X-CSRFToken": TOKEN, "Origin": self.address}
         headers["Content-Type"] = "application/x-www-form-urlencoded"
         line.request(method, path, urlencode(fields or {}), headers)
         return line

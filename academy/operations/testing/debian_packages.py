@@ -23,9 +23,9 @@ def install(missing: str, *packages: str) -> None:
         subprocess.run([*APT, *step], env=environment, capture_output=True)
 
 
-def find_pgbouncer() -> str | None:
+def find_system_program(name: str) -> str | None:
     """Debian puts it where only root's PATH looks."""
-    return shutil.which("pgbouncer") or shutil.which("pgbouncer", path="/usr/sbin")
+    return shutil.which(name) or shutil.which(name, path="/usr/sbin")
 
 
 def locate_unpacked(package: str) -> Path:
@@ -33,7 +33,8 @@ def locate_unpacked(package: str) -> Path:
 
 
 def find_program(name: str, package: str) -> str | None:
-    return shutil.which(name) or shutil.which(name, path=locate_unpacked(package) / "usr/bin")
+    folders = (str(locate_unpacked(package) / "usr" / folder) for folder in ("bin", "sbin"))
+    return shutil.which(name) or shutil.which(name, path=os.pathsep.join(folders))
 
 
 def unpack(package: str, *libraries: str) -> None:

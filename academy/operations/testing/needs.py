@@ -101,9 +101,23 @@ NEEDS = {
     ),
     "pgbouncer": Need(
         title="PgBouncer",
-        find=debian_packages.find_pgbouncer,
+        find=lambda: debian_packages.find_system_program("pgbouncer"),
         install=lambda: debian_packages.install("pgbouncer", "pgbouncer"),
         remedy="sudo apt-get install pgbouncer",
+    ),
+    "iproute2": Need(
+        title="iproute2, to make network namespaces",
+        find=lambda: debian_packages.find_system_program("ip"),
+        install=lambda: debian_packages.install("ip", "iproute2"),
+        remedy="sudo apt-get install iproute2",
+        is_for_ci=False,
+    ),
+    "nginx": Need(
+        title="nginx",
+        find=lambda: debian_packages.find_program("nginx", "nginx"),
+        install=lambda: debian_packages.unpack("nginx"),
+        remedy="sudo apt-get install nginx",
+        is_for_ci=False,
     ),
     "caddy": Need(
         title="Caddy",
