@@ -370,8 +370,9 @@ def test_only_guards_start_after_the_deadline(run_tiers, tmp_path, deadline, rea
     assert (tmp_path / ".durations/budgeted.txt").exists() == bool(reached)
 
 
-def test_a_budgeted_run_without_tests_passes(run_tiers):
-    assert "7 deselected" in run_tiers("budgeted", "--budgeted")[1]
+@pytest.mark.parametrize("flag", ["--slow-guards", "--budgeted"])
+def test_one_half_of_the_slow_stage_passes_without_tests(run_tiers, flag):
+    assert "7 deselected" in run_tiers(FLAGS[flag][0], flag, "-k", "test_quick")[1]
 
 
 def test_a_budgeted_run_mixes_the_files_with_a_browser_among_the_others(run_tiers, files, tmp_path):

@@ -34,9 +34,9 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 
 
 def pytest_sessionfinish(session: pytest.Session, exitstatus: int) -> None:
-    """A selection or a part may consist of guards only."""
-    is_budgeted_run = session.config.option.tiers == FLAGS["--budgeted"][0]
-    if is_budgeted_run and exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
+    """A selection or a part may have only guards, or none."""
+    is_half = session.config.option.tiers in (FLAGS["--slow-guards"][0], FLAGS["--budgeted"][0])
+    if is_half and exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
         session.exitstatus = pytest.ExitCode.OK
 
 
