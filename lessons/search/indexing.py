@@ -17,6 +17,7 @@ from labs.exercises import registry
 from labs.pages.brief import brief_html
 from labs.real.registry import labs as real_labs
 from labs.studio import library
+from labs.studio.shop import list_chapters
 from lessons.concepts import own_concepts
 from lessons.content.markdown import inline
 from lessons.content.sections import plain, sections, tidy
@@ -172,13 +173,14 @@ def make_exercise_entries() -> list[SearchEntry]:
 
 def make_brief_entries() -> list[SearchEntry]:
     """Indexes only the library's briefs, because a brief in a lesson can be under embargo."""
+    capstone = list_chapters()[-1]
     return [
         make_entry(
             SearchEntry.Kind.BRIEF,
             brief.slug,
-            brief.title,
+            f"The capstone: {brief.title}" if brief == capstone else brief.title,
             brief.story,
-            words=["design brief", "studio"],
+            words=["your shop", "chapter"] if brief.chapter else ["design brief", "studio"],
         )
         for brief in library.briefs().values()
     ]

@@ -63,7 +63,7 @@ def test_next_leads_a_newcomer_through_pages_a_question_and_an_exercise(page, li
         assert page.evaluate("document.documentElement.scrollWidth") <= 390
         with page.expect_navigation():
             onward.click()
-    assert kinds == {"lessons", "exercises", "on-call"}
+    assert kinds == {"lessons", "exercises", "on-call", "studio"}
     with page.expect_navigation():
         onward.click()
     following = page.url
