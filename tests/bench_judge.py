@@ -1,8 +1,8 @@
 """`python -m tests.bench_judge REVISION`: the CPU time of a student's verdict, beside a revision's.
 
 For each brief, one design passes and another misses the brief's new scenario. The times are those
-of both whole verdicts, and that until the student sees the first missed scenario. The two checkouts
-take turns, and the quicker of two rounds counts.
+of both whole verdicts, and that until the student sees the first missed scenario, whose ratio
+is to the revision's whole failing verdict.
 """
 
 import inspect
@@ -17,7 +17,6 @@ from pathlib import Path
 import yaml
 
 ROOT = Path(__file__).parent.parent
-ROUNDS = 2
 
 
 def measure():
@@ -37,7 +36,7 @@ def measure():
 
         verdict = judge(read_design(design), brief, progress=watch, **first)
         whole_s = time.process_time() - began_s
-        return verdict.met, whole_s, min([whole_s, *misses_s])
+        return verdict.met, round(whole_s, 2), round(min([whole_s, *misses_s]), 2)
 
     cases = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
     times = {}
@@ -54,26 +53,19 @@ def compare(revision):
     with tempfile.TemporaryDirectory() as earlier:
         archive = subprocess.check_output(["git", "archive", revision, "labs"], cwd=ROOT)
         subprocess.run(["tar", "-x"], input=archive, cwd=earlier, check=True)
-        rounds = [
-            [
-                json.loads(subprocess.check_output([sys.executable, __file__], cwd=checkout))
-                for checkout in (earlier, ROOT)
-            ]
-            for _ in range(ROUNDS)
-        ]
-    figures = {}
-    for slug, names in rounds[0][0].items():
         then, now = (
-            {name: round(min(one[side][slug][name] for one in rounds), 2) for name in names}
-            for side in (0, 1)
+            json.loads(subprocess.check_output([sys.executable, __file__], cwd=checkout))
+            for checkout in (earlier, ROOT)
         )
-        figures[slug] = {
-            revision: then,
-            "now": now,
-            "pass_ratio": round(now["pass_s"] / then["pass_s"], 2),
-            "first_miss_to_earlier_fail_ratio": round(now["first_miss_s"] / then["fail_s"], 2),
+    return {
+        slug: {
+            revision: then[slug],
+            "now": times,
+            "pass_ratio": round(times["pass_s"] / then[slug]["pass_s"], 2),
+            "first_miss_ratio": round(times["first_miss_s"] / then[slug]["fail_s"], 2),
         }
-    return figures
+        for slug, times in now.items()
+    }
 
 
 if __name__ == "__main__":
