@@ -18,7 +18,8 @@ from tests.studio_cases import QUESTION, WEAK
 # A worker that stores its second run waits here for as long as the test holds the lock 21.
 GATE = """
 ALTER TABLE studio_judgement ADD CONSTRAINT gate CHECK (
-    CASE WHEN runs ? '2' THEN pg_advisory_xact_lock(21)::text = '' ELSE true END
+    CASE WHEN jsonb_array_length(jsonb_path_query_array(runs, '$.*')) = 2
+    THEN pg_advisory_xact_lock(21)::text = '' ELSE true END
 );
 SELECT pg_advisory_lock(21)
 """
