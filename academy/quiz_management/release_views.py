@@ -65,7 +65,8 @@ def release(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     school_class = require_instructor_of_open_class(request, pk)
     held = schedule_of(school_class, schedule)
     step = STEPS.get(request.POST.get("do", ""), STEPS["back"])
-    if step.risk and held.is_sealed and not request.POST.get("sure"):
+    reveals = step.risk and (held.withholds_marks if step is STEPS["marks"] else held.is_sealed)
+    if reveals and not request.POST.get("sure"):
         turnout = releases.count_turnout(held)
         if not turnout.is_complete or (turnout.has_doubts and confirmations.can_ask(request)):
             page = {"class": school_class, "schedule": held, "turnout": turnout, "step": step}

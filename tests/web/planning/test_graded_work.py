@@ -156,7 +156,7 @@ def test_a_make_up_on_paper_waits_for_its_own_mark_or_the_next_release(
     assert "not marked yet" in his.get(f"/classes/{paper.school_class_id}/marks/{column.pk}/").text
     assert outbox.find_unreleased(column, [alice.pk, bob.pk]) == {bob.pk}
     assert "Release marks again" in ines.get(results).text
-    steps.release(ines, paper, step, sure=1)
+    steps.release(ines, paper, step)
     assert (read(bob), read_grades(his, paper)) == (("missed", "overdue"), "0 of 100 missing")
     assert outbox.find_unreleased(Column.objects.get(schedule=paper), [alice.pk, bob.pk]) == set()
     assert "Release marks again" not in ines.get(results).text
