@@ -48,10 +48,14 @@ export function countHarmed(harm = "") {
 }
 
 /** @param {Customers} customers */
-export function describeCustomers({ served, waiting, failed }) {
+export function describeCustomers({ served, waiting, failed, harmed }) {
   const all = served + waiting + failed;
   /** @param {number} count */
   const share = (count) => `${Math.max(1, Math.round((100 * count) / all))} %`;
-  const troubles = [failed && `${share(failed)} get an error`, waiting && `${share(waiting)} wait`];
+  const troubles = [
+    harmed && `${harmed} harmed`,
+    failed && `${share(failed)} get an error`,
+    waiting && `${share(waiting)} wait`,
+  ];
   return troubles.filter(Boolean).join(", ") || (served ? "all are served" : "");
 }

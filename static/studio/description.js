@@ -35,13 +35,12 @@ export function summarise(design, readings) {
     .trim();
 }
 
-/** What is happening at this moment, for a reader who watches: the causes, and then any harm. */
+/** What is happening at this moment, for a reader who watches: the harm, or else the causes. */
 export function narrate(design, { boxes, customers, harm }) {
   const causes = sortByPath(design).flatMap(
     (box) => (boxes.has(box.id) && describeCause(nameOf(box), boxes.get(box.id))) || [],
   );
-  const sentences = [...causes.slice(0, CAUSES_MAX), harm].filter(Boolean);
-  if (sentences.length) return sentences.join(" ");
+  if (harm || causes.length) return harm || causes.slice(0, CAUSES_MAX).join(" ");
   if (customers.failed) return "Customers are getting errors.";
   if (customers.waiting) return "Customers are waiting.";
   return customers.served ? "Every customer is being served." : "The first customers arrive.";

@@ -9,7 +9,7 @@ import { clearOf, middle, PITCH, rectOf, snapped } from "./geometry.js";
 import { begun, recorded, redone, undone } from "./history.js";
 import { tidied } from "./layout.js";
 import { counted, firstSettings, partOf, regionOf, titleOf } from "./parts.js";
-import { findPlace } from "./placement.js";
+import { findPlace, findReplaced } from "./placement.js";
 import { store, stored } from "./storage.js";
 
 const CLIPBOARD = "studio clipboard";
@@ -116,7 +116,9 @@ export class Editor extends EventTarget {
   add(part, place, axis, item = this.single) {
     const { design, palette } = this;
     const { wire, caller, withWorkers } = findPlace(palette, design, part, item);
-    if (wire)
+    const replaced = palette.open && findReplaced(palette, design, part, item);
+    if (replaced) this.changeType(replaced, part.name);
+    else if (wire)
       this.insert(wire, part, ...(withWorkers ? [partOf(palette, { part: "workers" })] : []));
     else if (palette.open && part.name === "queue")
       this.emit(
@@ -142,7 +144,7 @@ export class Editor extends EventTarget {
   changeType(box, name) {
     const [from, to] = [partOf(this.palette, box), partOf(this.palette, { part: name })];
     const words = `${edits.nameOf(box)} now has the type ${to.title}.`;
-    this.commit(edits.withType(this.design, box, from, to), words);
+    this.commit(edits.withType(this.design, box, from, to), words, { selection: [box.id] });
   }
 
   /** On a narrow board, a row grows to both sides of its caller. */

@@ -32,6 +32,9 @@ export function fieldsOf(editor) {
   const keyOf = (name) => `${selected[0].part ?? "wire"}.${name}`;
   const isOffered = (name) => fields[name] && (name === "type" || isOpen(palette, keyOf(name)));
   const names = Object.keys(fields).filter(isOffered);
+  // on a phone the sheet shows only its first fields, so what is new comes first
+  const rank = (name) => (name === "type" ? 2 : Number(isNew(palette, keyOf(name))));
+  if (palette.open) names.sort((a, b) => rank(b) - rank(a));
   for (const name of names) {
     fields[name].element.dataset.field = name;
     if (isNew(palette, keyOf(name))) markAsNew(fields[name].element);

@@ -89,6 +89,20 @@ function findCaller(palette, design, part, box) {
 }
 
 /**
+ * The service that a new type of service would replace: the selected one, or the only one. Behind
+ * it, the new one would get no requests.
+ * @param {any} palette @param {Design} design @param {any} part @param {any} [selected]
+ */
+export function findReplaced(palette, design, part, selected) {
+  const services = (selected ? [selected] : design.boxes).filter((one) =>
+    COMPUTE.includes(one.part),
+  );
+  const [box] = services;
+  const isOther = services.length === 1 && COMPUTE.includes(part.name) && box.part !== part.name;
+  return isOther && listTypes(palette, design, box).includes(part) ? box : undefined;
+}
+
+/**
  * The types of its own group with which all the wires of a box still work, including its own.
  * @param {any} palette @param {Design} design @param {any} box
  * @returns {any[]}

@@ -63,13 +63,14 @@ export class Sheet {
     const { editor } = this.board;
     const { selection, single, palette, source, design } = editor;
     const key = `${selection} ${single?.part} ${design.boxes.length} ${design.wires.length}`;
+    const hasNewType =
+      key !== this.key && this.form.querySelector("[data-field=type]:focus-within");
     if (key !== this.key) {
-      const hadType = this.form.querySelector("[data-field=type]:focus-within");
       this.key = key;
       this.fields = selection.length ? fieldsOf(editor) : [];
       this.form.replaceChildren(...this.fields.map(({ element }) => element));
       this.element.scrollTop = 0;
-      if (hadType) this.form.querySelector("[data-field=type] select")?.focus();
+      if (hasNewType) this.form.querySelector("[data-field=type] select")?.focus();
     }
     this.element.hidden = !selection.length || Boolean(source);
     setText(this.title, editor.selectionTitle);
@@ -78,6 +79,7 @@ export class Sheet {
     this.showWires(single);
     for (const field of this.fields) field.update();
     this.measure();
+    if (hasNewType) this.board.reveal(editor.selected); // its sheet may be taller
   }
 
   /** A button is easier to tap than a thin line. */

@@ -129,9 +129,8 @@ export class Stage {
     const result = outcome.met ? "The design survived." : "The design failed.";
     const allowed =
       outcome.failed + outcome.slow ? "It stayed within what this scenario allows." : "";
-    const reason = outcome.met
-      ? allowed
-      : outcome.text.replace(/^“.*?” failed\. /, "").replace(ERROR, "");
+    const missed = outcome.text.replace(/^“.*?” failed\. /, "").replace(ERROR, "");
+    const reason = outcome.met ? allowed : countHarmed(outcome.harm) ? outcome.harm : missed;
     const counts = TALLIES.map(([name, , words]) => `${figure(outcome[name])} ${words}`);
     this.show(outcome.met ? "met" : "missed", `${result} ${reason}`);
     this.board.editor.emit("said", `${result} ${reason} Customers: ${counts.join(", ")}.`);

@@ -232,6 +232,20 @@ def test_another_type_keeps_the_wires_the_name_and_the_settings_that_apply(js: S
     assert read_design(functions).boxes[2].settings == {}
 
 
+def test_on_a_calm_board_a_fleet_replaces_the_service_and_a_queue_needs_its_wire(
+    js: Script,
+) -> None:
+    assert (
+        js("""
+      editor.palette = { ...palette, open: ["fleet", "queue"] };
+      for (const type of ["fleet", "queue"])
+        editor.add(palette.parts.find(({ name }) => name === type), { x: 0, y: 0 }, "y");
+      return editor.design.boxes.map(({ part }) => part).join(" ");
+    """)
+        == "people balancer fleet database"
+    )
+
+
 def test_the_drawn_machines_are_those_of_the_simulation(js: Script) -> None:
     brief = list_chapters()[-1]
     boxes = [one for one in read_solution(brief.slug).design.boxes if one.type.placed == "zones"]
