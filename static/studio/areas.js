@@ -3,10 +3,10 @@
 import { around, grown, overlaps, rectOf } from "./geometry.js";
 import { regionOf } from "./parts.js";
 
-/** [{title, rect, boxes}] */
-export function areasOf(palette, boxes) {
+/** [{title, rect, boxes}]. Wires along the `axis` "y" need room for labels below the title. */
+export function areasOf(palette, boxes, axis = "x") {
   const regions = grouped(boxes, (box) => regionOf(palette, box));
-  return regions.map((area) => ({ ...area, rect: grown(area.rect, 18, 46) }));
+  return regions.map((area) => ({ ...area, rect: grown(area.rect, 18, axis === "y" ? 46 : 26) }));
 }
 
 /** The name of the region that is drawn at a point, if any. */
