@@ -37,6 +37,8 @@ providers:
 objectives: {p99_ms: 800, availability_percent: 99, no_duplicates: true, no_split_brain: true}
 budget_dollars: 720
 days:
+  - {name: crash, title: A machine stops, hidden: false, seconds: 8, p99_ms: 3000,
+     availability_percent: 97, incidents: [{what: crash, of: service}]}
   - {name: partition, title: The leader is cut off, hidden: false, seconds: 10, p99_ms: 4000,
      availability_percent: 50, recovery_s: 4, incidents: [{what: cut-leader}]}
   - {name: slow-providers, title: Reviews and payments are slow, hidden: false, seconds: 10,
