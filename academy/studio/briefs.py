@@ -6,7 +6,7 @@ during an attempt that counts. Then the judge runs no hidden day, and designs ar
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import Any
 
@@ -99,11 +99,23 @@ def why_embargoed(user: Any, slug: str) -> str:
     return FOR_MARKS if Viewer(user, clock.now()).find_hidden(Use.PRACTICE, uids) else ""
 
 
+def list_graded(user: Any, slugs: Collection[str]) -> set[str]:
+    """Those of the briefs that the user can still hand in for marks, now or once they open, and
+    those that a quiz puts under embargo.
+    """
+    tasks = {f"brief {slug}": slug for slug in slugs}
+    assigned = {
+        tasks[schedule.quiz.task]
+        for schedule in schedules_of(user, quiz__task__in=tasks)
+        if policy.for_user(schedule, user).goes_on(policy.now())
+    }
+    asking = QuestionVersion.objects.filter(spec__studio_brief__in=list(slugs))
+    asked = set(asking.values_list("spec__studio_brief", flat=True)) - assigned
+    return assigned | {slug for slug in asked if why_embargoed(user, slug)}
+
+
 def is_graded(user: Any, slug: str) -> bool:
-    """Whether the user can still hand in a design for this brief for marks."""
-    schedules = schedules_of(user, quiz__task=f"brief {slug}")
-    is_assigned = any(policy.for_user(one, user).goes_on(policy.now()) for one in schedules)
-    return is_assigned or bool(why_embargoed(user, slug))
+    return slug in list_graded(user, [slug])
 
 
 def why_gallery_is_closed(user: Any, school_class: SchoolClass, slug: str) -> str:

@@ -19,7 +19,7 @@ from academy.learning.finals import designs, papers
 from academy.learning.finals.reports import Subject, map_subjects
 from academy.learning.paths import Path
 from academy.studio import briefs
-from academy.studio.chapters import shops, withholding
+from academy.studio.chapters import shops
 from academy.studio.diagrams import lay_out
 from academy.studio.models import FirstPass
 from labs.catalog.studio.design import read_design
@@ -144,7 +144,7 @@ def withhold(showcase: Showcase, user: Any) -> Showcase:
     """Without the designs that this user's class takes for marks. A later chapter's design holds
     the answers to the earlier ones, so it goes too.
     """
-    graded = withholding.list_graded(user) if showcase.shop else set()
+    graded = briefs.list_graded(user, list_slugs()) if showcase.shop else set()
     allowed = set(takewhile(lambda slug: slug not in graded, list_slugs()))
     return replace(
         showcase,

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.urls import reverse
 
-from academy.studio.chapters.withholding import list_graded
+from academy.studio.briefs import list_graded
 from academy.studio.models import Decision, FirstPass
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import Design, read_design
@@ -82,10 +82,11 @@ class Shop:
 
 def read_shop(user: Any) -> Shop:
     briefs = list_chapters()
-    own = {"user": user.pk, "slug__in": [brief.slug for brief in briefs]}
+    slugs = [brief.slug for brief in briefs]
+    own = {"user": user.pk, "slug__in": slugs}
     passes = index_by_slug(FirstPass.objects.filter(**own))
     decisions = index_by_slug(Decision.objects.filter(**own).order_by("saved_at"))
-    graded = list_graded(user)
+    graded = list_graded(user, slugs)
     return Shop(
         tuple(
             Chapter(

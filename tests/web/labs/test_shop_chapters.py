@@ -102,7 +102,7 @@ def test_a_design_that_already_survives_has_passed_and_is_told_why(hers, alice):
     url = begin(hers, "shop-1")
     judge_all()
     assert FirstPass.objects.filter(slug="shop-1").exists()
-    assert re.search(r"nothing to repair.*<li>Added Cache", hers.get(url).text, re.S)
+    assert re.search(r"nothing to repair.*<li>Add “Cache”", hers.get(url).text, re.S)
 
 
 def test_a_chapter_keeps_one_design_outside_the_limit(hers, alice, monkeypatch):
@@ -150,7 +150,7 @@ def test_a_graded_chapter_withholds_our_designs_of_it_and_of_later_ones(hers, al
     for address in addresses:
         page = hers.get(address)
         assert page.status_code == 200
-        assert not re.search(r'"part": "cache"|Removed Cache', page.text), address
+        assert not re.search(r'"part": "cache"|Remove Cache', page.text), address
 
     QuizSchedule.objects.filter(pk=schedule.pk).update(closes_at=timezone.now(), due_at=None)
     assert "cache" in list_parts(read_starts(hers.get(later))["ours"])
@@ -199,7 +199,7 @@ def test_the_document_has_the_students_own_work_as_text(hers, alice, as_user, bo
     for address in DOCUMENTS:
         text = hers.get(address).text
         assert "A &lt;i&gt;spare&lt;/i&gt; machine." in text and "It idles." in text
-        assert "Teapot &lt;b&gt;" in text and "$140" in text and "Added " in text
+        assert "Teapot &lt;b&gt;" in text and "$140" in text and "Add “" in text
         assert "Teapot" not in as_user(bob).get(address).text
     file = hers.get(DOCUMENTS[1])
     assert "attachment" in file["Content-Disposition"]
@@ -217,8 +217,8 @@ def test_changes_are_told_by_type_where_two_authors_chose_other_ids():
     )
     after = changed(after, Change(wires=(replace(after.wires[1], settings={"timeout_ms": 300}),)))
     assert list_changes(before, after) == [
-        "Service: machines 2.",
-        "Added Queue.",
-        "Removed Cache.",
-        "Service to Database: timeout 300 ms.",
+        "Remove cache.",
+        "At web, set “Machines” to 2.",
+        "Add “Queue” as queue.",
+        "On the wire from web to db, set “Timeout” to 300\xa0ms.",
     ]
