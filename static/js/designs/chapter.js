@@ -64,6 +64,7 @@ function showPass(verdict) {
   if (verdict?.mark_percent !== 100) return;
   if (passed.hidden || awaited === judgement) awaited = passed;
   passed.hidden = false;
+  byId("ask-judge").querySelector("button")?.classList.remove("primary");
   if (!work.hidden) showAwaited();
 }
 

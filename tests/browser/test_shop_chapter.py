@@ -1,0 +1,54 @@
+"""A visitor with a phone plays the first chapter of the shop, and takes it into the second."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.axe import violations
+from tests.browser.board_steps import button, item
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+SIMULATED = {"timeout": 120_000}
+
+
+def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, live_site):
+    page = new_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
+    errors = []
+    page.on("pageerror", lambda error: errors.append(error))
+    page.goto(f"{live_site}/studio/shop/")
+    assert violations(page, "the shop") == []
+    page.get_by_role("link", name="Chapter 1").tap()
+    button(page, "See what happens").tap()
+    stage, task = page.locator(".board-stage"), page.get_by_role("heading", name="Your task")
+    expect(stage).to_have_attribute("data-state", "playing")
+    expect(task).to_be_hidden()
+    expect(stage).to_have_attribute("data-state", "missed", **SIMULATED)
+    expect(task).to_be_focused()
+    page.keyboard.press("Tab")
+    expect(button(page, "Test my shop")).to_be_focused()
+    button(page, "Give me a hint").tap()
+    expect(page.locator("#hints li:visible")).to_be_focused()
+    assert violations(page, "a chapter") == []
+
+    button(page, "Add Load balancer").tap()
+    item(page, "shop").tap()
+    page.get_by_role("spinbutton", name="Machines").fill("2")
+    button(page, "Test my shop").tap()
+    expect(page.get_by_role("heading", name="Your shop survives")).to_be_focused(**SIMULATED)
+    page.get_by_label("What did you decide?").fill("A spare machine.")
+    button(page, "Compare with our design").tap()
+    expect(page.get_by_role("heading", name="Our design")).to_be_visible()
+    assert violations(page, "two designs") == []
+    page.goto(f"{live_site}/studio/shop/document/")
+    expect(page.get_by_text("A spare machine.")).to_be_visible()
+    assert violations(page, "the design document") == []
+
+    page.goto(f"{live_site}/studio/briefs/shop-1/")
+    button(page, "See what happens").tap()
+    button(page, "Stop").tap()
+    own = page.locator('.board [data-id]:has-text("Load balancer")').first.get_attribute("data-id")
+    page.get_by_text("Start again, or look closer").tap()
+    button(page, "Take over our design of chapter 1").tap()
+    expect(item(page, own)).to_have_count(0)
+    button(page, "Undo").tap()
+    expect(item(page, own)).to_be_visible()
+    assert errors == []
