@@ -137,7 +137,7 @@ def find_practice(user: Any, slug: str) -> Work | None:
     if newest := drawn.order_by("saved_at").last():
         return Work(saved_at=newest.saved_at, answer=newest.drawing)
     start = find_start(user, slug)
-    return start and Work(saved_at=user.date_joined, answer=plain(start))
+    return Work(saved_at=user.date_joined, answer=plain(start)) if start else None
 
 
 def in_workspace(view: View) -> View:

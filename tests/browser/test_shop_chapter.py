@@ -36,7 +36,7 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     expect(page.get_by_role("heading", name="Your shop survives")).to_be_focused(**SIMULATED)
     page.get_by_label("What did you decide?").fill("A spare machine.")
     button(page, "Compare with our design").tap()
-    expect(page.get_by_role("heading", name="Our design")).to_be_visible()
+    expect(page.get_by_role("heading", name="Our design", exact=True)).to_be_visible()
     assert violations(page, "two designs") == []
     page.goto(f"{live_site}/studio/shop/document/")
     expect(page.get_by_text("A spare machine.")).to_be_visible()

@@ -116,4 +116,4 @@ def find_start(user: Any, slug: str) -> Design | None:
         return None
     shop = read_shop(user)
     chapter = shop.find(slug)
-    return chapter and shop.find_start(chapter)
+    return shop.find_start(chapter) if chapter else None

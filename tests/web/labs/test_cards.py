@@ -62,7 +62,7 @@ def test_everything_in_the_course_has_a_listing_and_a_picture_of_its_own():
 @pytest.mark.parametrize("kind", GALLERIES)
 def test_a_visitor_sees_every_card_in_the_order_of_the_course(client, kind):
     shown = cards(client, kind)
-    listed = listings()[kind]
+    listed = {slug: one for slug, one in listings()[kind].items() if slug not in CHAPTERS}
 
     def place(slug):
         return [int(part) for part in listed[slug].lesson.split(".")], listed[slug].position

@@ -162,7 +162,7 @@ def test_a_chapter_in_a_quiz_for_marks_withholds_ours_from_everybody(
 ):
     question = ":::{question} q-shop\n:type: design\n:points: 1\n:concepts: majority\n"
     question += ":brief: shop-1\nRepair it.\n:::\n"
-    lesson = revisions.take_file(lesson_source(extra=quiz_of(question))).lesson
+    lesson = revisions.take_file(lesson_source(extra=quiz_of(question)))[0]
     assert "cache" in list_parts(read_board(client.get("/studio/briefs/shop-2/")))
     quiz = next(one for one in lesson.quizzes.all() if "q-shop" in one.uids)
     QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice))
