@@ -12,7 +12,7 @@ from labs.engine.chunks import Run
 from labs.engine.dump import dump, load
 from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of, play
-from labs.studio.library import briefs, reference
+from labs.studio.library import briefs, list_standalone, reference
 from labs.studio.problems import problems
 from labs.studio.repairs import describe_changes, list_repairs
 from labs.studio.scenario_run import play as play_scenario
@@ -20,10 +20,12 @@ from tests.tiers import repeats
 
 pytestmark = pytest.mark.quick
 
+SLUGS = [*list_standalone(), "free-play"]
+
 
 def cases(count):
     """One for each brief, and `count` with `--soak`."""
-    return pytest.mark.parametrize("case", range(repeats(len(briefs()), count)))
+    return pytest.mark.parametrize("case", range(repeats(len(SLUGS), count)))
 
 
 def any_settings(rng, known):
@@ -67,7 +69,7 @@ def any_change(rng, design):
 
 
 def start(case):
-    slug = list(briefs())[case % len(briefs())]
+    slug = SLUGS[case % len(SLUGS)]
     return Random(case), briefs()[slug], reference(slug)
 
 
