@@ -135,6 +135,14 @@ def test_a_link_shows_the_drawing_until_it_is_revoked(hers, client):
     assert client.get(link).status_code == 404
 
 
+def test_an_estimate_that_was_held_up_replaces_no_later_one(hers):
+    url, page = f"{drawn(hers)}estimate/", "0" * 36
+    for number in (2, 1):
+        headers = {"X-Save": f"{page} {number}"}
+        hers.post(url, {"scope": f"save {number}"}, "application/json", headers=headers)
+    assert Design.objects.get().estimate == {"scope": "save 2"}
+
+
 def test_a_file_comes_back_however_it_was_saved(hers):
     url = drawn(hers)
     send(hers, f"{url}estimate/", scope="Ein Café für alle")
