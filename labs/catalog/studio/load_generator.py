@@ -38,7 +38,7 @@ class LoadGenerator(StudioServer):
 
     class Disk(StudioServer.Disk):
         usual_load: bool = True  # the run has had the load of ordinary days so far
-        rehearsal: dict[str, str | int] = {}  # what is shown of the last one
+        rehearsal: dict[str, str | int | bool] = {}  # what is shown of the last one
         harm: dict[str, str] = {}  # what is shown of the harm to all users
 
     class Memory(StudioServer.Memory):
