@@ -15,8 +15,7 @@ from typing import Any
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.core.cache import cache
-from django.db.models import F, Max, QuerySet
-from django.db.models.functions import Greatest, Now
+from django.db.models import Max, QuerySet
 
 from labs import clock
 from labs.models import Recording, Run
@@ -80,12 +79,13 @@ def estimate_wait_s(position: int) -> float:
     """The running clusters free their processes in turn, and each run ahead takes the typical
     time. If none runs, a worker is only waking up.
     """
-    running = _unfinished().filter(begun=True, begun_at__isnull=False)
-    used_at = Greatest("begun_at", Max("run__commands__created_at"))
-    times = running.annotate(age=Now() - F("begun_at"), silence=Now() - used_at)
+    running = _unfinished().filter(begun=True)
+    times = running.annotate(used_at=Max("run__commands__created_at"))
+    now = clock.now()
     free_in_s = sorted(
-        estimate_rest_s(age.total_seconds(), silence.total_seconds())
-        for age, silence in times.values_list("age", "silence")
+        estimate_rest_s((now - begun).total_seconds(), (now - (used or begun)).total_seconds())
+        for begun, used in times.values_list("begun_at", "used_at")
+        if begun
     ) or [WAKING_S]
     rounds, turn = divmod(position - 1, len(free_in_s))
     return free_in_s[turn] + rounds * TYPICAL_RUN_S
