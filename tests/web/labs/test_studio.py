@@ -195,9 +195,10 @@ def test_only_untouched_runs_of_a_design_give_way(hers, monkeypatch):
     assert [url in hers.get(run).text for run in (played, older, newer)] == [True, False, True]
 
 
-def test_a_run_can_begin_with_an_open_scenario_and_gives_way_too(hers, monkeypatch):
+def test_a_run_can_begin_with_an_open_scenario_and_gives_way_too(hers, alice, monkeypatch):
     monkeypatch.setattr("academy.studio.board.UNTOUCHED_RUNS_MAX", 1)
-    url, design = f"{drawn(hers, brief='shop-10')}run/", plain(library.reference("shop-10"))
+    own = Design.objects.create(user=alice, slug="shop-10")
+    url, design = f"{own.get_absolute_url()}run/", plain(library.reference("shop-10"))
     names = ["ordinary", *(day.name for day in library.briefs()["shop-10"].days)]
     # London is the first region in the alphabet, and most users are in Washington
     for asked, turn in (({}, 3), ({"turn": 0}, 1)):
