@@ -9,6 +9,14 @@ import { figure } from "./readings.js";
 import { findLabelPlace, findRoute, listStretches } from "./routes.js";
 import { AreaLabel, AreaShape, BoxShape, WireLabel, WireShape } from "./shapes.js";
 
+// A wire that an edit does not touch keeps its identity, so a drag summarises none again.
+const summaries = new WeakMap();
+
+function summarise(palette, wire) {
+  if (!summaries.has(wire)) summaries.set(wire, summaryOf(palette, wire));
+  return summaries.get(wire);
+}
+
 /** Shapes by key. Those that a drawing did not ask for are removed. */
 class Layer {
   constructor(attributes) {
@@ -66,13 +74,13 @@ export class Scene {
       this.areas.draw(i, () => new AreaShape(), rect, { isTarget });
       this.labels.draw(`region ${i}`, () => new AreaLabel(), rect, { title, ids });
     }
-    for (const { wire, points, label, ends, title } of this.routes) {
+    for (const { wire, points, label, ends, title, summary } of this.routes) {
       const flow = readings?.flows.get(ends);
       const state = stateOf(wire, wire.source, wire.target);
       const content = { wire, title, flow, ...state };
       this.wires.draw(wire.id, () => new WireShape(palette, wire), points, content);
       const rate = flow && !isCalm ? [`${figure(flow.per_s)}/s`] : [];
-      const phrases = state.problem ? ["!"] : [...rate, ...summaryOf(palette, wire)];
+      const phrases = state.problem ? ["!"] : [...rate, ...summary];
       const written = { phrases, side: label.side, marks: state.marks };
       if (phrases.length) this.labels.draw(wire.id, () => new WireLabel(wire), label, written);
     }
@@ -119,7 +127,8 @@ export class Scene {
       const [from, to] = [boxes.get(wire.source), boxes.get(wire.target)];
       const ends = `${senderOf(design, from)} ${to.id}`;
       const route = this.route(wire, rectOf(from), rectOf(to), { boxes: rects, axis });
-      this.routes.push({ wire, ends, title: `${nameOf(from)} to ${nameOf(to)}`, ...route });
+      const title = `${nameOf(from)} to ${nameOf(to)}`;
+      this.routes.push({ wire, ends, title, summary: summarise(this.palette, wire), ...route });
     }
     this.routes.sort((a, b) => whole.indexOf(a.wire) - whole.indexOf(b.wire));
     const copying = whole.filter(({ source }) => boxes.get(source).part === "database");
@@ -138,9 +147,9 @@ export class Scene {
 
   /** It avoids the wires so far, except those with which it forks or merges. */
   route({ source, target }, from, to, surroundings) {
-    const taken = this.routes.flatMap(({ wire, stretches }) =>
-      (wire.source === source) === (wire.target === target) ? stretches : [],
-    );
+    const taken = [];
+    for (const { wire, stretches } of this.routes)
+      if ((wire.source === source) === (wire.target === target)) taken.push(...stretches);
     const points = findRoute(from, to, { ...surroundings, taken });
     const atEnd = findLabelPlace(points);
     const isTaken = ({ label }) => Math.hypot(label.x - atEnd.x, label.y - atEnd.y) < 40;

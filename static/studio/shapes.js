@@ -20,13 +20,22 @@ const FAILING_SHARE = 0.1; // of its calls, from which a wire is drawn as failin
 const SHRUNK_MIN = 0.72; // a long text gets smaller before it is cut
 const ruler = document.createElement("canvas").getContext("2d");
 ruler.textRendering = "geometricPrecision"; // as the board draws it
+const WIDTHS_MAX = 5000;
+const widths = new Map(); // measuring is slow, and a run writes the same few texts again and again
 let family;
+document.fonts.addEventListener("loadingdone", () => widths.clear());
 
 /** The board sets all digits equally wide, which a canvas cannot, so each is measured as a zero. */
 function widthOf(text, font) {
-  family ??= getComputedStyle(document.documentElement).getPropertyValue("--sans");
-  ruler.font = `${font} ${family}`;
-  return Math.ceil(ruler.measureText(text.replace(/\d/g, "0")).width);
+  const zeros = text.replace(/\d/g, "0");
+  const key = `${font} ${zeros}`;
+  if (!widths.has(key)) {
+    if (widths.size > WIDTHS_MAX) widths.clear();
+    family ??= getComputedStyle(document.documentElement).getPropertyValue("--sans");
+    ruler.font = `${font} ${family}`;
+    widths.set(key, Math.ceil(ruler.measureText(zeros).width));
+  }
+  return widths.get(key);
 }
 
 function fitted(text, font, room) {
@@ -242,7 +251,10 @@ export class WireShape {
 /** It is drawn above all wires, so that none runs through its words. */
 export class WireLabel {
   constructor(wire) {
-    this.element = svg("g", { "data-wire": wire.id });
+    this.leader = svg("path");
+    this.ground = svg("rect", { rx: 6 });
+    this.lines = [];
+    this.element = svg("g", { "data-wire": wire.id }, this.leader, this.ground);
   }
 
   place({ x, y }) {
@@ -257,11 +269,15 @@ export class WireLabel {
     const width = Math.max(18, ...lines.map((line) => widthOf(line, WIRE_FONT) + 8));
     const height = lines.length * WIRE_LINE + 5;
     const y = { on: -height / 2, above: -height - 8, below: BOX.h / 2 + 5 }[side];
-    this.element.replaceChildren(
-      side === "below" ? svg("path", { d: `M0 0V${y}` }) : "",
-      svg("rect", { x: -width / 2, y, width, height, rx: 6 }),
-      ...lines.map((line, i) => svg("text", { y: y + (i + 1) * WIRE_LINE }, line)),
-    );
+    setAttribute(this.leader, "d", side === "below" && `M0 0V${y}`);
+    for (const [name, value] of Object.entries({ x: -width / 2, y, width, height }))
+      setAttribute(this.ground, name, value);
+    for (const unused of this.lines.splice(lines.length)) unused.remove();
+    for (const [i, line] of lines.entries()) {
+      this.lines[i] ??= this.element.appendChild(svg("text"));
+      setAttribute(this.lines[i], "y", y + (i + 1) * WIRE_LINE);
+      setText(this.lines[i], line);
+    }
   }
 }
 
