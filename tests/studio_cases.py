@@ -122,7 +122,7 @@ def send(client, url, **fields):
 
 def drawn(client, drawing=STRONG, brief=SLUG):
     """The address of a new design with this drawing."""
-    url = client.post("/studio/designs/", {"brief": brief}).url
+    url = client.post("/studio/designs/", {"brief": brief}).url.partition("#")[0]
     assert send(client, f"{url}save/", design=drawing, revision=0).status_code == 200
     return url
 

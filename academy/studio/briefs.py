@@ -114,10 +114,6 @@ def list_graded(user: Any, slugs: Collection[str]) -> set[str]:
     return assigned | {slug for slug in asked if why_embargoed(user, slug)}
 
 
-def is_graded(user: Any, slug: str) -> bool:
-    return slug in list_graded(user, [slug])
-
-
 def why_gallery_is_closed(user: Any, school_class: SchoolClass, slug: str) -> str:
     """A brief that the plan grades stays public, but the class does not show its own solutions."""
     graded = school_class.quiz_schedules.filter(quiz__task=f"brief {slug}", ungraded_at=None)

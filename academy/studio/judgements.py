@@ -22,6 +22,7 @@ from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import plain
 from labs.engine.definition import ENGINE_VERSION
 from labs.studio.judge import SEEDS, VERSION
+from labs.studio.ladder import list_earlier
 from lessons.questions.briefs import brief_of
 from lessons.questions.model import Question
 
@@ -82,16 +83,21 @@ def ask_for_advice(workspace: Workspace) -> None:
     if not (found and found.verdict.get("days") and is_current(found, workspace)):
         raise Refused("Ask the judge for a verdict on this drawing first.")
     if is_remedy_withheld(found, workspace):
-        raise Refused("The judge suggests no remedy while this brief is graded.")
+        raise Refused("The judge suggests no remedy while it would solve a graded brief.")
     if not found.is_open and not found.advice:
         found.state = State.WAITING
         requests.ask(found)
 
 
 def is_remedy_withheld(judgement: Judgement, workspace: Workspace) -> bool:
-    """A remedy is a whole solution, which would earn the mark for the student."""
-    is_missed = judgement.verdict.get("met") is False
-    return is_missed and briefs.is_graded(workspace.user, workspace.design.slug)
+    """A remedy is a whole solution, which would earn the mark for the student. For a chapter of the
+    shop, it also solves the earlier ones.
+    """
+    if judgement.verdict.get("met") is not False:
+        return False
+    brief = workspace.task.brief
+    earlier = [one.slug for one in list_earlier(brief)] if brief.chapter else []
+    return bool(briefs.list_graded(workspace.user, [*earlier, workspace.design.slug]))
 
 
 def is_current(judgement: Judgement, workspace: Workspace) -> bool:

@@ -430,11 +430,12 @@ def test_a_link_shows_the_verdict_while_it_is_that_of_the_drawing(hers, client):
     assert "<dd>25 %</dd>" not in client.get(link).text
 
 
-def test_no_remedy_is_given_while_the_brief_is_graded(hers, taught, alice):
-    url = drawn(hers, brief="shop")
+@pytest.mark.parametrize(("slug", "graded"), [("shop", "shop"), ("shop-3", "shop-1")])
+def test_no_remedy_is_given_while_the_brief_is_graded(hers, taught, alice, slug, graded):
+    url = drawn(hers, brief=slug)
     hers.post(f"{url}judge/")
     Judgement.objects.update(state="done", verdict=EARLIER_VERDICT)
-    quiz = task_quizzes.publish_quiz(Line("brief", "shop"))
+    quiz = task_quizzes.publish_quiz(Line("brief", graded))
     scheduling.set_quiz(taught(alice), quiz, rules={}, points=Decimal(4), weight=Decimal(1))
     assert "Suggest a remedy" not in hers.post(f"{url}judge/", {"advise": 1}).text
     assert not Judgement.objects.get().is_open

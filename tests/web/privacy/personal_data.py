@@ -40,7 +40,7 @@ from academy.quizzes.models import (
     State,
 )
 from academy.quizzes.schedules import policy
-from academy.studio.models import Design, Exhibit, FirstPass, Judgement
+from academy.studio.models import Decision, Design, Exhibit, FirstPass, Judgement
 from labs import runs
 from labs.models import ChallengePassed, LabFault, LabTried, Run
 from labs.runs import copies, recordings
@@ -197,6 +197,7 @@ def plant_classes(user, scheduled, alice):
         **drawn,
     )
     FirstPass.objects.create(**drawn, slug="planted-brief")
+    Decision.objects.create(user=user, slug="shop-0", choice=NAME, cost=NAME)
     shift = Shift.objects.create(user=user, slug="planted-incident", night={})
     Lecture.objects.create(
         school_class=first.school_class, run=user.runs.first(), shift=shift, presenter=user
