@@ -5,6 +5,7 @@ from msgspec.structs import replace
 
 from labs.catalog.studio import LAB, board
 from labs.catalog.studio.design import Change, changed, plain
+from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.engine.testing import play
 from labs.studio.library import briefs, list_standalone, reference
 from labs.studio.scenario_run import play as play_scenario
@@ -62,3 +63,12 @@ def test_a_result_stays_until_the_next_rehearsal_which_is_judged_by_itself():
 def test_a_run_remembers_that_its_load_was_not_ordinary(action):
     played = run(DESIGN, SHOP, 3, (0, action, {"seconds": 1}))
     assert shown(played)["usual_load"] == (action == "restart_all")
+
+
+def test_a_rehearsed_ordinary_day_counts_each_customer_and_ends_like_the_judges():
+    played = run(DESIGN, SHOP, 26, (0, "rehearse", {"day": 0}))
+    judged, people = play_scenario(DESIGN, SHOP, ORDINARY_DAY, 1), shown(played)
+    assert (people["rehearsal"], people["rehearsal_over"]) == ("met", True)
+    assert f"p99 of {judged.result.p99_ms:,} ms" in people["rehearsal_text"]
+    counted = sum(people[f"rehearsal_{name}"] for name in ("served", "slow", "failed"))
+    assert counted == judged.components[DESIGN.boxes[0].id]["requests"]
