@@ -13,6 +13,9 @@ export class Pointers {
     element.addEventListener("pointerdown", (event) => this.pressed(event));
     element.addEventListener("mousedown", (event) => event.preventDefault()); // keeps the focus
     element.addEventListener("touchmove", preventFling, { passive: false });
+    // A calm board's sheet can open under the finger, and the tap's click would press its buttons.
+    if (board.page.calm)
+      element.addEventListener("touchend", (event) => event.cancelable && event.preventDefault());
     element.addEventListener("wheel", (event) => this.wheeled(event), { passive: false });
     board.element.addEventListener("pointermove", (event) => this.moved(event));
     board.element.addEventListener("pointerup", (event) => this.released(event));

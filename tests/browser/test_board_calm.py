@@ -52,6 +52,12 @@ def test_the_customers_bear_a_crash_and_keys_repair_it(new_context, live_site):
     assert page.evaluate("document.documentElement.scrollWidth") == 390
     assert violations(page, "a calm board") == []
 
+    # the sheet can open under the finger, so a tap on the drawing must not end in a click
+    page.evaluate("() => addEventListener('click', () => (window.clicked = true), true)")
+    item(page, "database").locator(".box-name").tap()
+    expect(page.get_by_role("group", name="Selection")).to_contain_text("Database")
+    assert not page.evaluate("window.clicked")
+
     page.evaluate("() => void document.querySelector('studio-board').play('ordinary')")
     expect(stage).to_contain_text("Every customer is being served.", **SIMULATED)
     button(page, "Stop").tap()
