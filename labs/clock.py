@@ -42,6 +42,11 @@ class DateTimeField(models.DateTimeField):
             setattr(model_instance, self.attname, now())
         return super().pre_save(model_instance, add=False)
 
+    def get_col(self, alias: str, output_field: Any = None) -> Any:
+        """In a query it is a plain field, because Django refuses to mix two classes of field."""
+        is_own = output_field is None or output_field is self
+        return super().get_col(alias, models.DateTimeField() if is_own else output_field)
+
     def deconstruct(self) -> Any:
         """The column is the same, so migrations need not know of this class."""
         name, _, arguments, options = super().deconstruct()
