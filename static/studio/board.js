@@ -123,6 +123,7 @@ export class Board {
     this.isDraft = !difference(editor.design, editor.draft);
     const isJudged = this.judged && !difference(this.judged.design, editor.design);
     this.verdict = isJudged ? this.judged.verdict : null;
+    this.stage?.showResult();
     declareNodeNames(this.element, editor.design.boxes.map(nameOf));
     this.draw();
     this.sheet.update();

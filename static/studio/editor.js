@@ -115,15 +115,18 @@ export class Editor extends EventTarget {
    */
   add(part, place, axis, item = this.single) {
     const { design, palette } = this;
-    const { wire, caller, withWorkers } = findPlace(palette, design, part, item);
+    const hasQueue = design.boxes.some((box) => box.part === "queue");
+    if (palette.open && part.name === "workers" && !hasQueue)
+      return this.add(partOf(palette, { part: "queue" }), place, axis, item);
+    const { wire, caller, withWorkers, others } = findPlace(palette, design, part, item);
+    const parts = withWorkers ? [part, partOf(palette, { part: "workers" })] : [part];
     const replaced = palette.open && findReplaced(palette, design, part, item);
     if (replaced) this.changeType(replaced, part.name);
-    else if (wire)
-      this.insert(wire, part, ...(withWorkers ? [partOf(palette, { part: "workers" })] : []));
+    else if (wire) this.insert(wire, parts, others);
     else if (palette.open && part.name === "queue")
       this.emit(
         "refused",
-        "First select the wire whose calls can wait, or the component at its end.",
+        "First select the component whose work can wait. The queue and its workers go before it.",
       );
     else if (caller) this.append(caller, part, axis);
     else this.drop(part, clearOf([place], design.boxes)[0]);
@@ -159,8 +162,8 @@ export class Editor extends EventTarget {
     this.commit(next, `Added ${part.title}.`, { selection: [id] });
   }
 
-  /** Leads a wire through new boxes, and selects the first. */
-  insert(wire, ...parts) {
+  /** Leads a wire through new boxes, and selects the first. The `others` then lead to that too. */
+  insert(wire, parts, others = []) {
     const source = this.find(wire.source);
     const ids = [];
     let [next, rest] = [this.design, wire];
@@ -172,6 +175,7 @@ export class Editor extends EventTarget {
       rest = next.wires.at(-1);
       ids.push(id);
     }
+    next = edits.changed(next, { wires: others.map((one) => ({ ...one, target: ids[0] })) });
     const titles = parts.map(({ title }) => title).join(" and ");
     const words = `Added ${titles} into the wire from ${titleOf(this.design, wire)}.`;
     this.commit(next, words, { selection: ids.slice(0, 1) });

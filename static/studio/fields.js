@@ -25,16 +25,16 @@ export function fieldsOf(editor) {
     zones: zoned.length && zonesField(editor, binding(editor, zoned, "zones")),
     target: single?.target && targetField(editor, single),
     ...Object.fromEntries(settings.map((one) => [one.name, settingField(editor, one)])),
-    type: single?.part && typeField(editor, single),
+    type: single?.part && single.part !== "provider" && typeField(editor, single),
   };
   const isFolded = (name) =>
     palette.folded?.settings.includes(name) && !selected.some((item) => name in item.settings);
   const keyOf = (name) => `${selected[0].part ?? "wire"}.${name}`;
   const isOffered = (name) => fields[name] && (name === "type" || isOpen(palette, keyOf(name)));
   const names = Object.keys(fields).filter(isOffered);
-  // on a phone the sheet shows only its first fields, so what is new comes first
+  // on a phone the sheet shows only its first fields, so what is new in a component comes first
   const rank = (name) => (name === "type" ? 2 : Number(isNew(palette, keyOf(name))));
-  if (palette.open) names.sort((a, b) => rank(b) - rank(a));
+  if (palette.open && selected[0].part) names.sort((a, b) => rank(b) - rank(a));
   for (const name of names) {
     fields[name].element.dataset.field = name;
     if (isNew(palette, keyOf(name))) markAsNew(fields[name].element);

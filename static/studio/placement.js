@@ -12,9 +12,10 @@ const COMPUTE = ["service", "fleet", "functions"];
 
 /**
  * `{wire}` if the part goes into a wire, `{caller}` if it goes behind a box, or else `{}`. A queue
- * comes `withWorkers` where it cannot call the wire's target itself.
+ * comes `withWorkers` where it cannot call the wire's target itself, and also takes the `others`
+ * that lead there.
  * @param {any} palette @param {Design} design @param {any} part @param {any} [selected]
- * @returns {{wire?: any, caller?: any, withWorkers?: boolean}}
+ * @returns {{wire?: any, caller?: any, withWorkers?: boolean, others?: any[]}}
  */
 export function findPlace(palette, design, part, selected) {
   if (selected?.source) {
@@ -25,8 +26,11 @@ export function findPlace(palette, design, part, selected) {
   const wire = findEntry(palette, design, part, box);
   if (wire) return { wire };
   const incoming = design.wires.filter(({ target }) => target === box?.id);
-  if (part.name === "queue" && incoming.length === 1 && partOf(palette, box).group === "Data")
-    return findPlaceOnWire(palette, design, part, incoming[0]);
+  if (part.name === "queue" && incoming.length && partOf(palette, box).group === "Data") {
+    const fits = (/** @type {any} */ one) => findPlaceOnWire(palette, design, part, one).wire;
+    const [first, ...others] = incoming.filter(fits);
+    return { ...findPlaceOnWire(palette, design, part, first), others };
+  }
   return { caller: findCaller(palette, design, part, box) };
 }
 

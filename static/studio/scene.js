@@ -9,6 +9,8 @@ import { figure } from "./readings.js";
 import { findLabelPlace, findRoute, listStretches } from "./routes.js";
 import { AreaLabel, AreaShape, BoxShape, WireLabel, WireShape } from "./shapes.js";
 
+const LABEL_PITCH = 20;
+
 // A wire that an edit does not touch keeps its identity, so a drag summarises none again.
 const summaries = new WeakMap();
 
@@ -151,10 +153,16 @@ export class Scene {
     for (const { wire, stretches } of this.routes)
       if ((wire.source === source) === (wire.target === target)) taken.push(...stretches);
     const points = findRoute(from, to, { ...surroundings, taken });
+    return { points, label: this.placeLabel(points), stretches: listStretches(points) };
+  }
+
+  /** Two wires that come down to one box have their labels above each other. */
+  placeLabel(points) {
     const atEnd = findLabelPlace(points);
-    const isTaken = ({ label }) => Math.hypot(label.x - atEnd.x, label.y - atEnd.y) < 40;
-    const label = this.routes.some(isTaken) ? findLabelPlace(points.toReversed()) : atEnd;
-    return { points, label, stretches: listStretches(points) };
+    const isNear = ({ label }) => Math.hypot(label.x - atEnd.x, label.y - atEnd.y) < 40;
+    const { length } = this.routes.filter(isNear);
+    if (length === 1 && atEnd.side === "on") return { ...atEnd, y: atEnd.y - LABEL_PITCH };
+    return length ? findLabelPlace(points.toReversed()) : atEnd;
   }
 
   /** [id, the phrases that describe it] for each box and wire, as it is drawn now. */

@@ -14,12 +14,22 @@ import { figure } from "./readings.js";
  *   slow: number, failed: number, harm: string, text: string}} Outcome
  */
 
-const ERROR = / The error that users saw most often: .*?\.(?= [A-Z\d]|$)/; // it names nodes, not boxes
 const TALLIES = /** @type {const} */ ([
-  ["served", "served", "served"],
+  ["served", "served", "served in time"],
   ["slow", "waiting", "waited too long"],
   ["failed", "failed", "got an error"],
 ]);
+
+const LUCKY = "This run was lucky. The judge found another in which the design fails.";
+
+/** @param {Outcome} outcome */
+function describeResult({ met, slow, failed, harm }) {
+  if (met)
+    return `The design survived.${slow + failed ? " It stayed within what this scenario allows." : ""}`;
+  if (countHarmed(harm)) return `The design failed. ${harm}`;
+  if (!slow && !failed) return "The design failed. The verdict says why.";
+  return `The design failed. Too many customers ${slow > failed ? "had to wait" : "got an error"}.`;
+}
 
 export class Stage {
   /** @param {any} board */
@@ -126,14 +136,22 @@ export class Stage {
     resolve(outcome);
     if (document.activeElement === this.stop) this.board.viewport.focus();
     if (outcome.stopped) return this.clear();
-    const result = outcome.met ? "The design survived." : "The design failed.";
-    const allowed =
-      outcome.failed + outcome.slow ? "It stayed within what this scenario allows." : "";
-    const missed = outcome.text.replace(/^“.*?” failed\. /, "").replace(ERROR, "");
-    const reason = outcome.met ? allowed : countHarmed(outcome.harm) ? outcome.harm : missed;
     const counts = TALLIES.map(([name, , words]) => `${figure(outcome[name])} ${words}`);
-    this.show(outcome.met ? "met" : "missed", `${result} ${reason}`);
-    this.board.editor.emit("said", `${result} ${reason} Customers: ${counts.join(", ")}.`);
+    this.board.editor.emit("said", `${this.showResult()} Customers: ${counts.join(", ")}.`);
+  }
+
+  /**
+   * Says how the finished run ended. The percentages are left to the verdict, which has those of the
+   * worst of several runs, and which has the last word on a run that survived.
+   */
+  showResult() {
+    const { outcome } = this;
+    if (!outcome || outcome.stopped || this.isPlaying) return "";
+    const isMissed = (/** @type {any} */ day) => day.name === outcome.scenario && !day.met;
+    const wasLucky = outcome.met && this.board.verdict?.days.some(isMissed);
+    const words = wasLucky ? LUCKY : describeResult(outcome);
+    this.show(outcome.met && !wasLucky ? "met" : "missed", words);
+    return words;
   }
 
   clear() {

@@ -246,6 +246,21 @@ def test_on_a_calm_board_a_fleet_replaces_the_service_and_a_queue_needs_its_wire
     )
 
 
+@pytest.mark.parametrize("part", ["queue", "workers"])
+def test_a_queue_takes_the_calls_of_every_service(js: Script, part: str) -> None:
+    design = js(f"""
+      const second = {{ ...editor.find("shop"), id: "second", y: 200 }};
+      const wire = {{ id: "w9", source: "second", target: "database", settings: {{}} }};
+      editor.commit({{ ...shop, boxes: [...shop.boxes, second], wires: [...shop.wires, wire] }}, "");
+      editor.palette = {{ ...palette, open: ["queue", "workers"] }};
+      editor.select(["database"]);
+      editor.add(palette.parts.find(({{ name }}) => name === "{part}"), {{ x: 0, y: 0 }}, "y");
+      return editor.design;""")
+    wires = {f"{wire['source']} {wire['target']}" for wire in design["wires"]}
+    rest = {"people balancer", "balancer shop"}
+    assert wires - rest == {"shop queue", "second queue", "queue workers", "workers database"}
+
+
 def test_the_drawn_machines_are_those_of_the_simulation(js: Script) -> None:
     brief = list_chapters()[-1]
     boxes = [one for one in read_solution(brief.slug).design.boxes if one.type.placed == "zones"]

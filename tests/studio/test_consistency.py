@@ -18,6 +18,7 @@ from labs.studio.brief_text import BriefError, parse_brief
 from labs.studio.judge import as_judged
 from labs.studio.problems import problems
 from labs.studio.scenario_run import play
+from labs.studio.shop import list_chapters, make_start
 from tests.studio_cases import SIMPLE_BRIEF, drawing
 from tests.tiers import repeats
 
@@ -197,6 +198,15 @@ def test_two_votes_that_need_a_majority_stop_altogether():
     played = play_live(design, 4, (S, "zone_cut", {"zone": "a"}))
     assert list_leaders(played) == []
     assert "until a majority elects a leader" in get_state(played, "people.Frankfurt")["harm"]
+
+
+def test_the_crash_of_one_of_two_votes_is_blamed_on_the_majority():
+    brief = list_chapters()[5]
+    start = make_start(brief)
+    database = next(one for one in start.boxes if one.part == "database")
+    design = changed(start, Change(boxes=(database.having(**MAJORITY),)))
+    crash = next(one for one in brief.days if one.name == "database-crash")
+    assert "needs 2 of its 2 votes" in play(design, brief, crash, 1).suspects[0].text
 
 
 @pytest.mark.parametrize("replicas", [0, 1])

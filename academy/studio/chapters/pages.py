@@ -13,12 +13,13 @@ from academy.site.refusals import Refused
 from academy.studio import board, judgements
 from academy.studio.chapters import designs
 from academy.studio.chapters.changes import list_changes
+from academy.studio.chapters.novelties import list_further_trouble, list_novelties
 from academy.studio.chapters.shops import Chapter, Shop, read_shop
 from academy.studio.models import SENTENCE_MAX
 from academy.studio.workspaces import Workspace
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import plain, read_design
-from labs.studio.shop import list_open
+from labs.studio.ladder import Open, list_open
 
 TEMPLATE = "studio/chapters/chapter.html"
 WORKBENCH = "workbench"  # in the query of a chapter's design: show it in the studio's own page
@@ -73,11 +74,15 @@ def show_design(request: HttpRequest, workspace: Workspace, page: dict[str, Any]
     shop, chapter = read_chapter(request, workspace.design.slug)
     brief, previous = workspace.task.brief, shop.find_previous(chapter)
     own, ours = shop.find_own_start(chapter), shop.find_our_start(chapter)
-    opened = list_open(brief), list_open(previous.brief) if previous else None
+    earlier = list_open(previous.brief) if previous else None
+    if earlier:  # a provider is delivered, so the student has none to add
+        earlier = Open((*earlier.parts, "provider"), (*earlier.settings, "provider.provider"))
     is_untouched = read_design(workspace.drawing) == own
     more = {
         "brief": brief,
-        "board": board.calm(board.data(workspace), *opened),
+        "board": board.calm(board.data(workspace), list_open(brief), earlier),
+        "novelties": list_novelties(brief) if previous else [],
+        "further_trouble": list_further_trouble(brief, previous.brief) if previous else [],
         "starts": {"own": own and plain(own), "ours": ours and plain(ours)},
         "is_untouched": is_untouched,
         "head_start": list_changes(ours, own) if is_untouched and own and ours else [],

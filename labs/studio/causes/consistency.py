@@ -97,10 +97,13 @@ def find_lost_majority(run: Evidence) -> Iterator[Suspect]:
         replicas = [run.wiring.components[id] for id in run.wiring.downstream(leader.id)]
         drops = (one.dropped for replica in replicas for one in run.diagnostics(replica))
         votes, most = _count_votes(run, leader)
-        if any(NO_MAJORITY in dropped for dropped in drops) and 2 * most >= votes:
+        has_refused = any(NO_MAJORITY in dropped for dropped in drops)
+        has_stopped = any(one.config.id in run.stopped for one in run.servers[leader.id])
+        needs_votes = has_refused or (has_stopped and leader["failover"] == MAJORITY)
+        if needs_votes and 2 * most >= votes:
             text = (
                 f"{leader.title} needs {votes // 2 + 1} of its {votes} votes, and only "
-                f"{votes - most} stayed in contact. Without a majority it refused requests."
+                f"{votes - most} stayed in contact. Without a majority it could not serve requests."
             )
             yield _propose_majority(run, leader, text)
 

@@ -1,9 +1,9 @@
 slug: shop-5
 title: Two leaders
 story: >-
-  A switch fails, and the database's machines can no longer hear each other. Both are healthy, and
-  the shop still reaches both. The follower concludes that the leader is dead, and takes over. The
-  leader has noticed nothing.
+  A switch fails, and the database's machines can no longer hear each other. All are healthy, and
+  the shop still reaches them. A follower concludes that the leader is dead, and takes over. The
+  leader concludes that its followers are dead, so it stops waiting for them and confirms orders alone.
 chapter:
   lesson: "8.5"
   trouble: partition

@@ -4,6 +4,8 @@ story: >-
   Pages now recommend teas to each customer, which triples their work. On the monthly sale day the
   crowd grows by the hour, until it is six times the usual peak. And you have just learned that all
   your machines stand in one data centre, which can lose power.
+not_judged: >-
+  A lost zone returns within seconds, so payments can wait in the queue for workers that stand in it.
 chapter:
   lesson: "8.7"
   trouble: sale

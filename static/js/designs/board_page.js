@@ -5,7 +5,11 @@
 import { setText } from "../../player/dom.js";
 
 /** @typedef {import("../../studio/element.js").StudioBoard} Board */
-/** @typedef {{mark_percent?: number, boxes?: object[], measured?: object}} Verdict */
+/** @typedef {{name: string, seed: number, turn: number}} ScenarioResult */
+/**
+ * @typedef {{mark_percent?: number, boxes?: object[], measured?: object, days?: ScenarioResult[]}}
+ *   Verdict
+ */
 
 const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 

@@ -15,14 +15,17 @@ const trouble = work.dataset.trouble ?? "";
 const starts = JSON.parse(byId("starts").textContent ?? "");
 const { save, report } = saveBeforeLeaving(() => board.save(), "main a[href]:not([data-ask])");
 let runsPlaying = 0; // a new run begins before the one that it stops has ended
+/** @type {import("./board_page.js").ScenarioResult[]} Of the verdict on the design as it is. */
+let results = [];
 /** @type {HTMLElement | null} What to show when the run has ended. */
 let awaited = null;
 
 /**
+ * Once there is a verdict, it plays the run that the verdict describes.
  * @param {string} scenario
  * @param {{seed?: number, turn?: number}} [run]
  */
-async function play(scenario, run) {
+async function play(scenario, run = results.find(({ name }) => name === scenario)) {
   await customElements.whenDefined("studio-board");
   runsPlaying += 1;
   try {
@@ -68,8 +71,14 @@ function showPass(verdict) {
   if (!work.hidden) showAwaited();
 }
 
-followVerdicts(board, (verdict, isCurrent) => showPass(isCurrent ? verdict : null));
-board.addEventListener("design-edited", () => byId("head-start")?.remove());
+followVerdicts(board, (verdict, isCurrent) => {
+  results = (isCurrent && verdict?.days) || [];
+  showPass(isCurrent ? verdict : null);
+});
+board.addEventListener("design-edited", () => {
+  results = [];
+  byId("head-start")?.remove();
+});
 byId("hint")?.addEventListener("click", showHint);
 byId("ask-judge").addEventListener("htmx:beforeRequest", () => {
   awaited = judgement;

@@ -97,6 +97,13 @@ def test_anybody_can_join_at_any_chapter_with_our_design(client):
     assert not Design.objects.exists()
 
 
+def test_a_chapter_says_what_is_new_and_where_it_is(hers):
+    assert (
+        "New on the board: Timeout and Fallback on a wire." in hers.get(begin(hers, "shop-2")).text
+    )
+    assert "Queue; Workers; Idempotency key on Customers." in hers.get(begin(hers, "shop-4")).text
+
+
 def test_a_design_that_already_survives_has_passed_and_is_told_why(hers, alice):
     pass_chapter(alice, "shop-0", library.reference("shop-1"))
     url = begin(hers, "shop-1")
