@@ -20,9 +20,8 @@ from academy.learning.paths import Path
 from academy.learning.summaries import Summary
 from academy.oncall.models import Shift
 from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
+from academy.studio import board
 from academy.studio.chapters.shops import Shop, is_chapter, read_shop
-from academy.studio.diagrams import lay_out
-from labs.catalog.studio.design import read_design
 from labs.models import ChallengePassed, Run
 from labs.pages.cards import Card
 from labs.places import Kind, Place
@@ -117,12 +116,12 @@ class Progress:
         return read_shop(self.path.user)
 
     @cached_property
-    def shop_diagram(self) -> dict[str, Any] | None:
+    def shop_board(self) -> dict[str, Any] | None:
         """Of the student's own design that passed last, unless its chapter is being graded."""
         newest = self.shop.newest
         if newest is None or newest.passed is None or newest.is_withheld:
             return None
-        return lay_out(read_design(newest.passed.drawing))
+        return board.calm(board.picture("Your shop", newest.passed.drawing, newest.brief))
 
     @cached_property
     def exercises(self) -> list[ExerciseProgress]:

@@ -28,7 +28,6 @@ urlpatterns = [
     path("studio/briefs/<slug:slug>/", views.brief, name="brief"),
     path("studio/shop/", chapters.overview, name="shop"),
     path("studio/shop/document/", chapters.document, name="document"),
-    path("studio/shop/document/download/", chapters.download_document, name="download_document"),
     path("studio/shop/<slug:slug>/compare/", chapters.compare, name="compare"),
     path("studio/import/", actions.import_file, name="import"),
     path("studio/designs/", actions.create, name="create"),

@@ -8,6 +8,8 @@ import { Viewport } from "./viewport.js";
 
 const MARGIN = 26;
 const ZOOM_MAX = 1.3;
+const PLAYING_ZOOM_MIN = 0.45;
+const STAGE_PX = 170; // above the drawing while a scenario plays
 
 export class CalmViewport extends Viewport {
   /** @param {any} editor @param {() => void} onMove */
@@ -16,6 +18,7 @@ export class CalmViewport extends Viewport {
     this.editor = editor;
     /** @type {{from: any, columns: number, design: any} | null} */
     this.arranged = null;
+    this.isPlaying = false;
     this.scene.axis = "y";
     this.scene.isCalm = true;
     // the height follows from the width, so only the width is observed
@@ -42,14 +45,24 @@ export class CalmViewport extends Viewport {
     return this.arranged?.design;
   }
 
+  /** While a scenario plays, the whole drawing fits the screen, so that no failure is out of sight. */
   fit() {
     const { x, y, w, h } = grown(around(this.design.boxes.map(rectOf)), MARGIN);
-    const zoom = Math.min(ZOOM_MAX, this.view.w / w);
+    const fitting = Math.max(PLAYING_ZOOM_MIN, (innerHeight - STAGE_PX) / h);
+    const most = this.isPlaying ? Math.min(ZOOM_MAX, fitting) : ZOOM_MAX;
+    const zoom = Math.min(most, this.view.w / w);
     this.camera = { x: (this.view.w - w * zoom) / 2 - x * zoom, y: -y * zoom, zoom };
     setAttribute(this.scene.element, "viewBox", `${x} ${y} ${w} ${h}`);
-    this.scene.element.style.maxWidth = `${w * ZOOM_MAX}px`;
+    this.scene.element.style.maxWidth = `${w * most}px`;
     const transform = `translate(${this.camera.x}px, ${this.camera.y}px) scale(${zoom})`;
     this.world.style.setProperty("--camera", transform);
+  }
+
+  /** @param {boolean} isPlaying */
+  setPlaying(isPlaying) {
+    if (isPlaying === this.isPlaying) return;
+    this.isPlaying = isPlaying;
+    this.fit();
   }
 
   pan() {}

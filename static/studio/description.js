@@ -1,4 +1,5 @@
 // The drawing and its readings in words, for readers who do not see the board. Pure.
+import { groupBy } from "../player/state/lists.js";
 import { say } from "../player/text/values.js";
 import { describeCustomers } from "./customers.js";
 import { find, nameOf } from "./edits.js";
@@ -36,7 +37,9 @@ export function summarise(design, readings) {
 }
 
 /** What is happening at this moment, for a reader who watches: the harm, or else the causes. */
-export function narrate(design, { boxes, customers, harm }) {
+export function narrate(palette, design, { boxes, customers, harm }) {
+  const outage = describeRegions(palette, design, boxes, customers);
+  if (outage) return `${outage} ${harm}`.trim();
   const causes = sortByPath(design).flatMap(
     (box) => (boxes.has(box.id) && describeCause(nameOf(box), boxes.get(box.id))) || [],
   );
@@ -44,6 +47,18 @@ export function narrate(design, { boxes, customers, harm }) {
   if (customers.failed) return "Customers are getting errors.";
   if (customers.waiting) return "Customers are waiting.";
   return customers.served ? "Every customer is being served." : "The first customers arrive.";
+}
+
+/** Names a region that is lost as a whole, and those that serve in its place. */
+function describeRegions(palette, design, readings, { served, failed, waiting }) {
+  const own = design.boxes.filter((box) => readings.has(box.id) && box.part !== "provider");
+  const regions = groupBy(own, (box) => regionOf(palette, box));
+  const titles = [...regions.keys()].filter(Boolean);
+  const isLost = (title) => regions.get(title).every(({ id }) => readings.get(id).down);
+  const [lost, left] = [titles.filter(isLost), titles.filter((title) => !isLost(title))];
+  if (!lost.length || !left.length) return "";
+  const hasTakenOver = served && !failed && !waiting;
+  return `${say(lost)} is down.${hasTakenOver ? ` The customers are served from ${say(left)}.` : ""}`;
 }
 
 function describeCause(name, { machines, down, cutOff, flooded, slower, busy_percent, queue }) {

@@ -16,15 +16,22 @@ const KEPT_MS = 60_000;
 
 export function download(board) {
   const title = board.page.name || "Design";
-  const href = URL.createObjectURL(new Blob([pictureOf(board, title)], { type: "image/svg+xml" }));
-  el("a", { href, download: `${title}.svg` }).click();
+  const text = new XMLSerializer().serializeToString(pictureOf(board, title));
+  saveFile(`${title}.svg`, text, "image/svg+xml");
+}
+
+export function saveFile(name, text, type) {
+  const href = URL.createObjectURL(new Blob([text], { type }));
+  el("a", { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), KEPT_MS);
 }
 
-function pictureOf({ editor, readings, element }, title) {
+export function pictureOf({ editor, readings, element, viewport, page }, title) {
   const scene = new Scene(editor.palette);
+  const { design } = page.calm ? viewport : editor;
+  if (page.calm) Object.assign(scene, { axis: viewport.axis, isCalm: true });
   scene.draw({
-    design: editor.design,
+    design,
     readings,
     customers: readings?.customers,
     costs: costsOf({ readings }),
@@ -34,15 +41,14 @@ function pictureOf({ editor, readings, element }, title) {
   for (const node of scene.element.querySelectorAll(unseen)) node.remove();
   const layers = [...scene.element.children].map(standalone);
   scene.element.remove();
-  const { x, y, w: width, h: height } = extentOf(editor.design.boxes);
-  const picture = svg(
+  const { x, y, w: width, h: height } = extentOf(design.boxes);
+  return svg(
     "svg",
     { viewBox: `${x} ${y} ${width} ${height}`, width, height, role: "img" },
     svg("title", {}, title),
     svg("rect", { x, y, width, height, fill: getComputedStyle(element).backgroundColor }),
     ...layers,
   );
-  return new XMLSerializer().serializeToString(picture);
 }
 
 function standalone(node) {

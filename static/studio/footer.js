@@ -62,7 +62,11 @@ export class Bill {
   }
 }
 
-/** The bill of a calm board, against the budget: the judge's if it is current, or else the rent. */
+const BILL = ["Bill:", "This includes traffic and storage."];
+const ESTIMATE = ["About", "Traffic and storage are as in the last test."];
+const RENT = ["Rent:", "Traffic and storage cost extra."];
+
+/** The bill of a calm board, against the budget: the judge's if it is current, or else an estimate. */
 export class Budget {
   constructor(board) {
     this.board = board;
@@ -75,14 +79,12 @@ export class Budget {
 
   update() {
     const { verdict, page } = this.board;
-    const dollars = verdict?.cost_dollars ?? sumRent(this.board);
+    if (verdict) this.usage_dollars = Math.max(0, verdict.cost_dollars - sumRent(this.board));
+    const dollars = verdict?.cost_dollars ?? sumRent(this.board) + (this.usage_dollars ?? 0);
+    const [title, rest] = verdict ? BILL : this.usage_dollars ? ESTIMATE : RENT;
     const budget = page.budget_dollars;
     const over = dollars > budget ? `That is $${figure(dollars - budget)} too much.` : "";
-    const rest = verdict ? "This includes traffic and storage." : "Traffic and storage cost extra.";
-    setText(
-      this.total,
-      `${verdict ? "Bill" : "Rent"}: $${figure(dollars)} of $${figure(budget)} a month.`,
-    );
+    setText(this.total, `${title} $${figure(dollars)} of $${figure(budget)} a month.`);
     setText(this.meaning, over || rest);
     this.bar.style.width = `${Math.min(100, (100 * dollars) / budget)}%`;
     this.element.classList.toggle("over", Boolean(over));

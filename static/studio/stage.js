@@ -103,8 +103,11 @@ export class Stage {
   showReadings(readings) {
     if (!this.isPlaying) return;
     const isDraining = this.percent >= 100;
-    const { design } = this.board.editor;
-    setText(this.line, isDraining ? "The last requests are ending…" : narrate(design, readings));
+    const { design, palette } = this.board.editor;
+    setText(
+      this.line,
+      isDraining ? "The last requests are ending…" : narrate(palette, design, readings),
+    );
     this.record({ ...readings.people, harm: readings.harm });
     if (!readings.people || readings.people.rehearsal_over) this.finish();
   }
@@ -158,6 +161,7 @@ export class Stage {
     this.outcome = null;
     this.element.hidden = true;
     this.board.element.classList.remove("playing");
+    this.board.viewport.setPlaying(false);
   }
 
   /** @param {string} state @param {string} words */
@@ -165,6 +169,7 @@ export class Stage {
     this.element.hidden = false;
     this.element.dataset.state = state;
     this.board.element.classList.toggle("playing", state === "playing");
+    this.board.viewport.setPlaying(state === "playing");
     setText(this.line, words);
   }
 }

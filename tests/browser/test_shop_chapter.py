@@ -1,5 +1,7 @@
 """A visitor with a phone plays the first chapter of the shop, and takes it into the second."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -25,6 +27,9 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     expect(task).to_be_focused()
     page.keyboard.press("Tab")
     expect(button(page, "Test my shop")).to_be_focused()
+    expect(page.get_by_text("Cause:")).to_be_hidden()
+    button(page, "Why did it fail?").tap()
+    expect(page.get_by_text("Cause:")).to_be_visible(**SIMULATED)
     button(page, "Give me a hint").tap()
     expect(page.locator("#hints li:visible")).to_be_focused()
     assert violations(page, "a chapter") == []
@@ -41,6 +46,12 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     page.goto(f"{live_site}/studio/shop/document/")
     expect(page.get_by_text("A spare machine.")).to_be_visible()
     assert violations(page, "the design document") == []
+    page.get_by_label("Your name").fill("Ada <b>")
+    with page.expect_download() as download:
+        button(page, "Download as one file").tap()
+    file = download.value.path().read_text()
+    assert all(text in file for text in ("Ada &lt;b&gt;", "A spare machine.", ">Load balancer<"))
+    assert "--paper" in file and not re.search("<script|<link|studio-board|@font-face", file)
 
     page.goto(f"{live_site}/studio/briefs/shop-1/")
     button(page, "See what happens").tap()

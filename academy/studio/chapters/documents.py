@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from academy.studio import briefs
+from academy.studio import board, briefs
 from academy.studio.chapters.changes import list_changes
 from academy.studio.chapters.shops import Chapter, Shop, read_shop
-from academy.studio.diagrams import lay_out
 from academy.studio.models import FirstPass
 from labs.catalog.studio.design import read_design
 
@@ -27,7 +26,7 @@ def describe_document(user: Any) -> dict[str, Any]:
     ]
     return {
         "shop": shop,
-        "author": "" if not sections or user.is_guest else user.get_full_name() or user.username,
+        "author": "" if not sections else user.get_full_name(),
         "sections": sections,
         "embargoed": embargoed,
         "budget_max": max((one["verdict"]["budget_dollars"] for one in sections), default=1),
@@ -39,6 +38,6 @@ def describe_section(shop: Shop, chapter: Chapter, passed: FirstPass) -> dict[st
     return {
         "chapter": chapter,
         "verdict": passed.verdict,
-        "diagram": lay_out(design),
+        "board": board.calm(board.picture(chapter.brief.title, passed.drawing, chapter.brief)),
         "changes": list_changes(shop.find_start(chapter), design),
     }

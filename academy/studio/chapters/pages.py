@@ -84,6 +84,8 @@ def show_design(request: HttpRequest, workspace: Workspace, page: dict[str, Any]
         "novelties": list_novelties(brief) if previous else [],
         "further_trouble": list_further_trouble(brief, previous.brief) if previous else [],
         "starts": {"own": own and plain(own), "ours": ours and plain(ours)},
+        # The judge has tried the design as it arrived, but the student should think first.
+        "is_unasked": not (workspace.design.item or workspace.revision or chapter.passed),
         "is_untouched": is_untouched,
         "head_start": list_changes(ours, own) if is_untouched and own and ours else [],
     }

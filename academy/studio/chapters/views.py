@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 from django.contrib import messages
-from django.contrib.staticfiles import finders
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.utils.http import content_disposition_header
-from django.utils.safestring import mark_safe
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -22,8 +18,6 @@ from academy.studio.chapters.pages import describe_place, read_chapter
 from academy.studio.chapters.shops import Chapter, read_shop
 from labs.catalog.studio.design import plain, read_design
 from labs.studio.shop import make_start, read_solution
-
-DOCUMENT_STYLES = ("css/tokens.css", "css/design-diagram.css", "css/design-document.css")
 
 
 @require_safe
@@ -77,17 +71,3 @@ def describe_designs(chapter: Chapter, own: dict[str, Any]) -> dict[str, Any]:
 def document(request: HttpRequest) -> HttpResponse:
     page = documents.describe_document(request.user)
     return render(request, "studio/chapters/document.html", page)
-
-
-@require_safe
-@never_cache
-def download_document(request: HttpRequest) -> HttpResponse:
-    """One file that needs neither the site nor JavaScript."""
-    sheets = (Path(str(finders.find(name))).read_text("utf-8") for name in DOCUMENT_STYLES)
-    lines = (line for sheet in sheets for line in sheet.splitlines() if "@font-face" not in line)
-    page = documents.describe_document(request.user)
-    page["styles"] = mark_safe("\n".join(lines))  # noqa: S308
-    response = render(request, "studio/chapters/document_file.html", page)
-    name = content_disposition_header(True, "design-document.html")
-    response["Content-Disposition"] = str(name)
-    return response

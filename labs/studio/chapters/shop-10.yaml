@@ -2,7 +2,7 @@ slug: shop-10
 title: A region goes dark
 story: >-
   The shop now pays several salaries, so you have rented a standby in London, with one machine for
-  the shop and two that replicate the database. Nobody has ever tried it. Tonight a storm takes all
+  the shop and a replicated database. Nobody has ever tried it. Tonight a storm takes all
   three zones of Washington off the network.
 not_judged: >-
   Traffic between regions is free. A lost region returns with its queue, in time for its payments.

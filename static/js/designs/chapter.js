@@ -62,11 +62,17 @@ function showHint() {
   setText(byId("hint"), later.length === 1 ? "Show me the moves" : "Give me another hint");
 }
 
+function showVerdict() {
+  byId("verdict").hidden = false;
+  byId("why")?.remove();
+}
+
 /** @param {{mark_percent?: number} | null} verdict */
 function showPass(verdict) {
   if (verdict?.mark_percent !== 100) return;
   if (passed.hidden || awaited === judgement) awaited = passed;
   passed.hidden = false;
+  showVerdict();
   byId("ask-judge").querySelector("button")?.classList.remove("primary");
   if (!work.hidden) showAwaited();
 }
@@ -81,8 +87,13 @@ board.addEventListener("design-edited", () => {
 });
 byId("hint")?.addEventListener("click", showHint);
 byId("ask-judge").addEventListener("htmx:beforeRequest", () => {
+  showVerdict();
   awaited = judgement;
   play(trouble);
+});
+byId("why")?.addEventListener("click", () => {
+  showVerdict();
+  byId("verdict").focus();
 });
 work.addEventListener("click", ({ target }) => {
   const { play: scenario, start } = /** @type {HTMLElement} */ (target).dataset;

@@ -24,7 +24,7 @@ from tests.studio_cases import EARLIER_VERDICT, drawing, judge_all, pass_brief, 
 
 pytestmark = pytest.mark.django_db
 HER_NAME = "Teapot <b>"
-DOCUMENTS = ("/studio/shop/document/", "/studio/shop/document/download/")
+DOCUMENT = "/studio/shop/document/"
 
 
 @pytest.fixture
@@ -142,7 +142,7 @@ def test_a_guest_who_logs_in_loses_no_chapter(hers, alice, as_user):
     assert hers.get("/studio/briefs/shop-0/").url == urls["guest"]
     assert hers.get("/studio/briefs/shop-2/").url == worked_on
     assert urls["account"] in hers.get("/studio/").text
-    assert "Two machines." in hers.get(DOCUMENTS[0]).text
+    assert "Two machines." in hers.get(DOCUMENT).text
 
 
 def test_a_graded_chapter_withholds_our_designs_of_it_and_of_later_ones(hers, alice, taught):
@@ -150,7 +150,7 @@ def test_a_graded_chapter_withholds_our_designs_of_it_and_of_later_ones(hers, al
     for slug in ("shop-0", "shop-3"):
         pass_chapter(alice, slug, library.reference("shop-0"))
     assert "Another design" in hers.get("/studio/shop/shop-0/compare/").text
-    addresses = ["/studio/shop/shop-3/compare/", "/studio/briefs/shop-3/", *DOCUMENTS]
+    addresses = ["/studio/shop/shop-3/compare/", "/studio/briefs/shop-3/", DOCUMENT]
     assert "Give me a hint" not in hers.get(begin(hers, "shop-1")).text
     addresses.append(later := begin(hers, "shop-2"))
     assert read_starts(hers.get(later))["ours"] is None
@@ -203,14 +203,11 @@ def test_the_document_has_the_students_own_work_as_text(hers, alice, as_user, bo
     hers.post(compare, {"choice": "A <i>spare</i>\r\nmachine.", "cost": "It idles."})
     refused = hers.post(compare, {"choice": "long " * 100})
     assert "up to 400 characters" in refused.text and "long " * 99 in refused.text
-    for address in DOCUMENTS:
-        text = hers.get(address).text
-        assert "A &lt;i&gt;spare&lt;/i&gt; machine." in text and "It idles." in text
-        assert "Teapot &lt;b&gt;" in text and "$140" in text and "Add “" in text
-        assert "Teapot" not in as_user(bob).get(address).text
-    file = hers.get(DOCUMENTS[1])
-    assert "attachment" in file["Content-Disposition"]
-    assert not re.search(r"<script|<link|url\(\"", file.text)
+    page = hers.get(DOCUMENT)
+    assert "A &lt;i&gt;spare&lt;/i&gt; machine." in page.text and "It idles." in page.text
+    assert HER_NAME not in page.text and "$140" in page.text and "Add “" in page.text
+    assert HER_NAME in [box["name"] for box in read_board(page)["boxes"]]
+    assert "Teapot" not in as_user(bob).get(DOCUMENT).text
 
     assert as_user(bob).post(compare, {"choice": "Mine."}).url == "/studio/briefs/shop-0/"
     assert Decision.objects.get().user == alice
