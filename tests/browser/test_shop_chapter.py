@@ -16,6 +16,7 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     page = new_context(viewport={"width": 390, "height": 844}, has_touch=True).new_page()
     errors = []
     page.on("pageerror", lambda error: errors.append(error))
+    page.on("console", lambda said: "Security Policy" in said.text and errors.append(said.text))
     page.goto(f"{live_site}/studio/shop/")
     assert violations(page, "the shop") == []
     page.get_by_role("link", name="Chapter 1").tap()
@@ -56,10 +57,12 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     page.goto(f"{live_site}/studio/briefs/shop-1/")
     button(page, "See what happens").tap()
     button(page, "Stop").tap()
-    own = page.locator('.board [data-id]:has-text("Load balancer")').first.get_attribute("data-id")
+    button(page, "Add Cache").tap()
+    expect(item(page, "cache")).to_be_visible()
+    button(page, "Close").tap()
     page.get_by_text("Start again, or look closer").tap()
     button(page, "Take over our design of chapter 1").tap()
-    expect(item(page, own)).to_have_count(0)
+    expect(item(page, "cache")).to_have_count(0)
     button(page, "Undo").tap()
-    expect(item(page, own)).to_be_visible()
+    expect(item(page, "cache")).to_be_visible()
     assert errors == []

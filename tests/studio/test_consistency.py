@@ -11,6 +11,7 @@ from labs.catalog.studio.brief import Incident, Scenario
 from labs.catalog.studio.design import Change, changed, plain
 from labs.catalog.studio.harm import Harm
 from labs.catalog.studio.palette import OFFERED_BY, ZONES
+from labs.catalog.studio.placement import placements_of
 from labs.catalog.studio.prices import quote
 from labs.engine import testing
 from labs.studio import fixes
@@ -198,6 +199,12 @@ def test_two_votes_that_need_a_majority_stop_altogether():
     played = play_live(design, 4, (S, "zone_cut", {"zone": "a"}))
     assert list_leaders(played) == []
     assert "until a majority elects a leader" in get_state(played, "people.Frankfurt")["harm"]
+
+
+def test_a_witness_in_another_region_is_not_lost_with_a_replicas_zone():
+    design = draw_shop(zones=("a", "c"), replicas=1, witness="madrid", **MAJORITY)
+    database = next(one for one in design.boxes if one.part == "database")
+    assert sorted(one.zone for one in placements_of(database, BRIEF)) == ["a", "b", "c"]
 
 
 def test_the_crash_of_one_of_two_votes_is_blamed_on_the_majority():

@@ -52,10 +52,12 @@ def placements_of(component: Component, brief: Brief) -> list[Placement]:
 
 
 def _place_witnesses(database: Component, shards: list[list[Placement]]) -> list[Placement]:
-    """Each goes to the zone that has the fewest replicas of its shard."""
+    """Each goes to the zone that has the fewest replicas of its shard. That holds in another region
+    too, because an incident takes the same zone from every region.
+    """
     region, witnesses = database["witness"], []
     for number, shard in enumerate(shards if region != NONE else (), 1):
-        zone = min(ZONES, key=[one.zone for one in shard if one.region == region].count)
+        zone = min(ZONES, key=[one.zone for one in shard].count)
         witnesses.append(Placement(f"{database.id}.{number}-Witness", WITNESS, region, zone))
     return witnesses
 

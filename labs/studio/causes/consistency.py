@@ -99,8 +99,8 @@ def find_lost_majority(run: Evidence) -> Iterator[Suspect]:
         votes, most = _count_votes(run, leader)
         has_refused = any(NO_MAJORITY in dropped for dropped in drops)
         has_stopped = any(one.config.id in run.stopped for one in run.servers[leader.id])
-        needs_votes = has_refused or (has_stopped and leader["failover"] == MAJORITY)
-        if needs_votes and 2 * most >= votes:
+        has_stopped &= leader["failover"] == MAJORITY and not run.happens("dead-region")
+        if (has_refused or has_stopped) and 2 * most >= votes:
             text = (
                 f"{leader.title} needs {votes // 2 + 1} of its {votes} votes, and only "
                 f"{votes - most} stayed in contact. Without a majority it could not serve requests."

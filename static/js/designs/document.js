@@ -5,8 +5,6 @@ import { pictureOf, saveFile } from "../../studio/export.js";
 
 const SHEETS = /\/(tokens|design-document)\./;
 
-/** @typedef {import("./board_page.js").Board} Board */
-
 function collectStyles() {
   const sheets = [...document.styleSheets].filter(({ href }) => SHEETS.test(href ?? ""));
   const rules = sheets.flatMap((sheet) => [...sheet.cssRules]);
@@ -18,25 +16,28 @@ function drawPictures() {
   const { dataset } = document.documentElement;
   const { theme } = dataset;
   dataset.theme = "light";
-  const boards = /** @type {NodeListOf<Board>} */ (document.querySelectorAll("studio-board"));
-  const pictures = [...boards].map((one) => pictureOf(one.board, one.data.name));
+  const pictures = [...document.querySelectorAll("studio-board")].map((element) => {
+    const board = Reflect.get(element, "board");
+    return pictureOf(board, board.page.name);
+  });
   dataset.theme = theme;
   return pictures;
 }
 
 /** @param {Element} article */
 function writeFile(article) {
-  const file = new DOMParser().parseFromString(
-    `<!doctype html><html lang="en" data-theme="light"><meta charset="utf-8">
-    <meta name="viewport" content="width=device-width, initial-scale=1">
-    <title>Design document</title><main class="document-file">${article.outerHTML}</main>`,
-    "text/html",
-  );
+  const copy = /** @type {Element} */ (article.cloneNode(true));
   const pictures = drawPictures();
-  for (const [i, board] of [...file.querySelectorAll("studio-board")].entries())
+  for (const [i, board] of [...copy.querySelectorAll("studio-board")].entries())
     board.replaceWith(pictures[i]);
-  const html = file.documentElement.outerHTML;
-  return `<!doctype html>\n${html.replace("</head>", () => `<style>${collectStyles()}</style></head>`)}`;
+  return `<!doctype html>
+<html lang="en" data-theme="light">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>Design document</title>
+<style>${collectStyles()}</style>
+<main class="document-file">${copy.outerHTML}</main>
+</html>`;
 }
 
 const button = document.getElementById("download");
