@@ -124,7 +124,7 @@ def test_a_default_value_and_the_load_of_ones_own_runs_are_never_locked():
         ("t:service", "people-t t-db", "Put a load balancer in between"),
     ],
 )
-def test_two_addresses_are_joined_without_dns_until_that_is_open(boxes, wires, title):
+def test_two_addresses_are_joined_without_dns_in_a_chapter(boxes, wires, title):
     design = drawing(f"people s:service db:database {boxes}", f"people-s s-db {wires}")
     problem = problems(design, CHAPTERS[0])[0]
     assert problem.fix_title == title

@@ -24,8 +24,7 @@ chapter:
       Connect CDN to Standby shop. Then select Database, set Replicas to 1 and Witness to Toronto,
       and untick zone c. That makes two votes in Washington, two in London and one in Toronto.
   concepts: [design-blueprint, latency-distance, majority, split-brain]
-  parts: [dns]
-  settings: [dns.ttl_s, balancer.region, gateway.region, service.region, fleet.region, queue.region,
+  settings: [balancer.region, gateway.region, service.region, fleet.region, queue.region,
     workers.region, cache.region, database.region]
   survives: the loss of a whole region
   teaser: A storm takes a whole region off the network.
