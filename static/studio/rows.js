@@ -8,6 +8,7 @@ import { regionOf } from "./parts.js";
 
 const NARROW_PITCH = BOX.w + 44;
 const REGION_GAP = 40; // for the name of a region
+const OUTSIDE = "outside"; // providers outlive a region, so they stand between the regions
 const COLUMNS_MAX = 5;
 const COLUMN_PX = 205; // so much of the screen keeps a column readable
 
@@ -31,9 +32,14 @@ export function arrangeInRows(palette, design, columns) {
   const boxes = design.boxes.toSorted(
     (/** @type {any} */ a, /** @type {any} */ b) => rank(a) - rank(b),
   );
-  const bands = groupBy(boxes, (/** @type {any} */ box) => regionOf(palette, box));
+  const isSpread = new Set(boxes.map((box) => regionOf(palette, box)).filter(Boolean)).size > 1;
+  const bands = groupBy(boxes, (/** @type {any} */ box) =>
+    isSpread && box.part === "provider" ? OUTSIDE : regionOf(palette, box),
+  );
   const home = palette.regions.find((/** @type {any} */ one) => one.name === palette.region).title;
-  const regions = [...new Set(["", home, ...bands.keys()])].filter((title) => bands.has(title));
+  const regions = [...new Set(["", home, OUTSIDE, ...bands.keys()])].filter((title) =>
+    bands.has(title),
+  );
   const gap = regions.filter(Boolean).length > 1 ? REGION_GAP : 0;
   /** @type {Map<string, {x: number, y: number, w?: number}>} */
   const places = new Map();

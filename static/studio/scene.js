@@ -139,7 +139,8 @@ export class Scene {
     this.connections = new Map(
       [...boxes].map(([id, box]) => [id, describeConnections(design, box)]),
     );
-    const areas = areasOf(this.palette, design.boxes, axis);
+    const housed = design.boxes.filter(({ part }) => !this.isCalm || part !== "provider");
+    const areas = areasOf(this.palette, housed, axis);
     this.ownAreas = this.isCalm && areas.length === 1 ? [] : areas;
     const isSpread = (box) => !["", "zone a"].includes(zonesOf(this.palette, box));
     const areTaught = !this.isCalm || this.palette.open?.includes("service.zones");
