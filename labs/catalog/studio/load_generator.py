@@ -50,8 +50,9 @@ class LoadGenerator(StudioServer):
         skews: dict[str, Popularity] = {}  # by kind, in place of the brief's popularity
         unresolved: bool = False
         reasons: dict[str, int] = {}  # of all failures
-        overdue: int = 0  # users who have waited longer than the p99 of the brief
-        flooded: bool = False
+        # The users who are `overdue` by the brief's p99, and whether the site is `flooded`. Each
+        # is shown from its first occurrence, so an untroubled run has the events it always had.
+        symptoms: dict[str, int | bool] = {}
 
     disk: Disk
     memory: Memory
@@ -73,8 +74,13 @@ class LoadGenerator(StudioServer):
     def check(self, ctx: Context) -> None:
         memory, now_us = self.memory, ctx.monotonic_us
         due_us = now_us - 1000 * self.config.brief.objectives.p99_ms
-        memory.overdue = sum(began_us < due_us for _, began_us in memory.asked.values())
-        memory.flooded = interpolate_percent(memory.flood, now_us) > 0
+        found = {
+            "overdue": sum(began_us < due_us for _, began_us in memory.asked.values()),
+            "flooded": interpolate_percent(memory.flood, now_us) > 0,
+        }
+        memory.symptoms = {
+            name: value for name, value in found.items() if value or name in memory.symptoms
+        }
         self.come(ctx)
 
     def come(self, ctx: Context) -> None:
@@ -203,8 +209,7 @@ class LoadGenerator(StudioServer):
         return super().snapshot() | {
             "hour": memory.hour,
             "waiting": len(memory.asked),
-            "overdue": memory.overdue,
-            "flooded": memory.flooded,
+            **memory.symptoms,
             "arrived": memory.arrived,
             "done": memory.served,
             "failed": memory.failed,

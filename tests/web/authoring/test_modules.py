@@ -45,7 +45,9 @@ def test_a_lesson_moves_within_its_module_and_stays_there(ines, client, course, 
     revisions.take_file(lesson_source("8.5", title="From an upgrade"))
     assert order() == ["8.5", "8.3", "8.6", "9.1"]
     assert re.findall(r'course-number">(.*?)<', client.get("/").content.decode()) == order()
-    assert 'href="/lessons/8.3/" rel="next"' in client.get("/lessons/8.5/").content.decode()
+    chapter = "/studio/briefs/shop-5/"  # it ends lesson 8.5
+    assert f'href="{chapter}" rel="next"' in client.get("/lessons/8.5/").text
+    assert 'href="/lessons/8.3/" rel="next"' in client.get(chapter).text
 
 
 def test_a_number_is_free_again_although_another_lesson_has_its_place(ines, course):

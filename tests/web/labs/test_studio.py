@@ -438,6 +438,6 @@ def test_no_remedy_is_given_while_the_brief_is_graded(hers, taught, alice, slug,
     quiz = task_quizzes.publish_quiz(Line("brief", graded))
     scheduling.set_quiz(taught(alice), quiz, rules={}, points=Decimal(4), weight=Decimal(1))
     assert "Suggest a remedy" not in hers.post(f"{url}judge/", {"advise": 1}).text
-    assert not Judgement.objects.get().is_open
+    assert not Judgement.objects.exclude(design=None).get().is_open
     QuizSchedule.objects.update(closes_at=timezone.now() - timedelta(days=1))
     assert "Suggest a remedy" in hers.get(url).text
