@@ -50,7 +50,7 @@ def list_offers(term: Term, course: Course, lessons: Iterable[Lesson]) -> list[G
 
     def make_offer(kind: str, name: str, title: str, minutes: int) -> Offer:
         key = f"{kind}:{name}"
-        label = label_material(kind, title)
+        label = label_material(kind, name, title)
         return Offer(
             key=key,
             label=label,

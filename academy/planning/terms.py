@@ -33,6 +33,7 @@ from academy.planning.models import Item, ItemDates, Plan, Week
 from academy.quizzes.models import PolicyOverride, QuizSchedule
 from academy.quizzes.schedules import placements, policy
 from labs.queries import compile_once
+from labs.studio.shop import list_chapters
 from lessons.access import readers, shared_rows
 from lessons.content.quiz_display import Display
 from lessons.content.route_lines import Line
@@ -115,7 +116,7 @@ class Entry:
 
     @property
     def label(self) -> str:
-        return label_material(self.kind, self.title)
+        return label_material(self.kind, self.name, self.title)
 
     @property
     def status(self) -> str:
@@ -231,8 +232,10 @@ def has_weekly_work(term: Term) -> bool:
     return any(one.steps and not (one.schedule or one.item.has_own_dates) for one in term.entries)
 
 
-def label_material(kind: str, title: str) -> str:
+def label_material(kind: str, name: str, title: str) -> str:
     """The title, after its kind unless that is obvious."""
+    if kind == "brief" and any(chapter.slug == name for chapter in list_chapters()):
+        return f"Shop chapter: {title}"
     is_obvious = NAMES_A_QUIZ.search(title) if kind == "quiz" else title.lower().startswith(kind)
     return title if is_obvious or kind not in ("quiz", *TASKS) else f"{kind.capitalize()}: {title}"
 

@@ -41,6 +41,9 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     button(page, "Test my shop").tap()
     expect(page.get_by_role("heading", name="Your shop survives")).to_be_focused(**SIMULATED)
     page.get_by_label("What did you decide?").fill("A spare machine.")
+    page.get_by_role("link", name="Your shop", exact=True).tap()
+    page.get_by_role("link", name="The only machine").tap()
+    expect(page.get_by_label("What did you decide?")).to_have_value("A spare machine.")
     button(page, "Compare with our design").tap()
     expect(page.get_by_role("heading", name="Our design", exact=True)).to_be_visible()
     assert violations(page, "two designs") == []

@@ -5,6 +5,7 @@
 import { setText } from "../../player/dom.js";
 import { startCountdown } from "../quiz/countdown.js";
 import { followVerdicts, saveBeforeLeaving } from "./board_page.js";
+import { keepDecision } from "./decision.js";
 
 /** @typedef {import("./board_page.js").Board} Board */
 
@@ -13,7 +14,11 @@ const [work, passed, judgement, stage] = ["work", "passed", "judgement", "stage"
 const board = /** @type {Board} */ (document.querySelector("studio-board"));
 const trouble = work.dataset.trouble ?? "";
 const starts = JSON.parse(byId("starts").textContent ?? "");
-const { save, report } = saveBeforeLeaving(() => board.save(), "main a[href]:not([data-ask])");
+const saveDecision = keepDecision();
+const { save, report } = saveBeforeLeaving(
+  () => Promise.all([board.save(), saveDecision()]),
+  "a[href]:not([data-ask], [href^='#'])",
+);
 let runsPlaying = 0; // a new run begins before the one that it stops has ended
 /** @type {import("./board_page.js").ScenarioResult[]} Of the verdict on the design as it is. */
 let results = [];

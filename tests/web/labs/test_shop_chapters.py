@@ -9,6 +9,7 @@ from django.utils import timezone
 from msgspec.structs import replace
 
 from academy.accounts import guests
+from academy.planning.terms import label_material
 from academy.quiz_management import graded_items, public_solutions
 from academy.quizzes.models import QuizSchedule
 from academy.studio import drafts
@@ -187,6 +188,11 @@ def test_a_graded_attempt_starts_from_the_students_own_shop(hers, alice, taught)
     answer = Design.objects.get().item.draft
     assert answer == read_board(page) and "cache" not in list_parts(answer)
     assert HER_NAME in [box["name"] for box in answer["boxes"]]
+
+
+def test_a_plan_calls_a_chapter_a_chapter():
+    assert label_material("brief", "shop-5", "Two leaders") == "Shop chapter: Two leaders"
+    assert label_material("brief", "shop", "A corner shop") == "Brief: A corner shop"
 
 
 def test_the_check_for_copies_ignores_what_we_handed_out():
