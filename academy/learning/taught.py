@@ -8,6 +8,7 @@ from itertools import takewhile
 from academy.learning.paths import Path
 from academy.learning.summaries import Summary
 from labs.catalog.studio.brief import Brief
+from labs.catalog.studio.free_play import FREE_PLAY
 from labs.pages.cards import listings
 from lessons.content.route_lines import Line
 
@@ -67,7 +68,7 @@ def list_untaught(path: Path, brief: Brief) -> dict[str, list[str]]:
 
 
 def is_first_design(path: Path, brief: Brief) -> bool:
-    listing = listings()["brief"].get(brief.slug)
+    listing = brief != FREE_PLAY and listings()["brief"].get(brief.slug)
     return bool(listing and listing.difficulty == "easy" and path.list_pages(listing.lesson))
 
 

@@ -25,6 +25,7 @@ def test_from_a_brief_to_the_gallery(page, live_site):
     errors = []
     page.on("pageerror", lambda error: errors.append(error))
     page.on("console", lambda said: "Content Security" in said.text and errors.append(said.text))
+    page.context.add_cookies([{"name": "route", "value": "whole-module", "url": live_site}])
     page.goto(f"{live_site}/studio/")
     page.get_by_role("link", name="The corner shop").click()
     expect(page.locator(".traffic-bars > div")).to_have_count(24, **JUDGED)
