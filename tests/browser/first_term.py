@@ -18,6 +18,7 @@ from tests.browser.people import QUIZ_TITLE
 from tests.lab_page import until
 
 PASSWORD = "a-long-enough-password-9"
+CHAPTER = "Shop chapter: The only machine"
 ZONE = "Europe/Berlin"
 QUIZ = "part-8-1-path"
 STUDENTS = range(1, 14)  # the first two use browsers, and the last hands nothing in
@@ -66,8 +67,8 @@ def plan_the_term(instructor, photograph):
     instructor.choose("Create the plan")
     expect(page.locator(".plan-week")).to_have_count(12)
 
-    instructor.item("Exercise: Echo").drag_to(instructor.week(3).get_by_role("heading"))
-    instructor.is_told("Moved “Exercise: Echo” to week 3.")
+    instructor.item(CHAPTER).drag_to(instructor.week(3).get_by_role("heading"))
+    instructor.is_told(f"Moved “{CHAPTER}” to week 3.")
     instructor.item("Single points of failure").get_by_role("button").focus()
     for key in ("Space", "ArrowRight", "Space"):
         page.keyboard.press(key)
@@ -286,7 +287,7 @@ def end_the_term(instructor):
     instructor.fill({"Name": "Next term", "First day": day(FIRST_DAY + 26 * 7)})
     instructor.field("Archive the old class now").check()
     instructor.choose("Preview the dates", "Create the copy", "Plan")
-    expect(instructor.week(3)).to_contain_text("Exercise: Echo")
+    expect(instructor.week(3)).to_contain_text(CHAPTER)
     expect(instructor.item(QUIZ_TITLE)).to_contain_text("graded")
     instructor.page.locator(".plan-holiday .menu summary").click()
     instructor.choose("Remove this holiday")

@@ -30,7 +30,7 @@ NEED_A_SETUP = {
     "caching": {"evict_product"},
     "raft": {"deliver_held", "drop_held"},
     "sharding": {"move_famous", "copy_famous", "drop_copy", "step_by_hand"},
-    "studio": {"stall"},
+    "studio": {"stall", "leader_cut", "region_cut"},
     "transactions": {"compensate", "close_order"},
 }
 # what the three undoing kinds of actions need: something stopped, paused, cut
