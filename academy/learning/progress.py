@@ -21,7 +21,7 @@ from academy.learning.summaries import Summary
 from academy.oncall.models import Shift
 from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
 from academy.studio import board
-from academy.studio.chapters.shops import Shop, is_chapter, read_shop
+from academy.studio.chapters.shops import Shop, is_chapter, make_shop, read_shop
 from labs.models import ChallengePassed, Run
 from labs.pages.cards import Card
 from labs.places import Kind, Place
@@ -108,12 +108,16 @@ class Progress:
     @property
     def has_shop(self) -> bool:
         """Whether the route has a chapter, or the student has passed one."""
-        passed = self.path.completion.briefs[self.path.user.pk]
-        return any(step.chapter for step in self.path.steps) or any(map(is_chapter, passed))
+        return any(step.chapter for step in self.path.steps) or self.has_passed_chapter
+
+    @property
+    def has_passed_chapter(self) -> bool:
+        return any(map(is_chapter, self.path.completion.briefs[self.path.user.pk]))
 
     @cached_property
     def shop(self) -> Shop:
-        return read_shop(self.path.user)
+        """Without a pass there is no design to show or withhold, which saves four queries."""
+        return read_shop(self.path.user) if self.has_passed_chapter else make_shop({}, {}, set())
 
     @cached_property
     def shop_board(self) -> dict[str, Any] | None:

@@ -81,12 +81,17 @@ class Shop:
 
 
 def read_shop(user: Any) -> Shop:
-    briefs = list_chapters()
-    slugs = [brief.slug for brief in briefs]
+    slugs = [brief.slug for brief in list_chapters()]
     own = {"user": user.pk, "slug__in": slugs}
     passes = index_by_slug(FirstPass.objects.filter(**own))
     decisions = index_by_slug(Decision.objects.filter(**own).order_by("saved_at"))
-    graded = list_graded(user, slugs)
+    return make_shop(passes, decisions, list_graded(user, slugs))
+
+
+def make_shop(
+    passes: dict[str, FirstPass], decisions: dict[str, Decision], graded: set[str]
+) -> Shop:
+    briefs = list_chapters()
     return Shop(
         tuple(
             Chapter(
