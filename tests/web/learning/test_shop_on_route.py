@@ -119,7 +119,7 @@ def test_the_pages_say_what_the_shop_survives_and_what_comes_next(course, client
     pass_brief(alice, "shop-1")
     survives, teaser, _ = select(hers, last_page, ".shop-moment p")
     assert (survives, teaser) == (f"It now survives {second.survives}.", third.teaser)
-    [standing] = select(hers, "/progress/", ".shop-standing:has(svg)")
+    [standing] = select(hers, "/progress/", ".shop-standing:has(studio-board)")
     assert f"It survives {second.survives}" in standing and third.teaser in standing
     assert "the capstone" in select(hers, "/lessons/8.10/page/sheet/", "a[rel=next]")[0]
 
