@@ -25,8 +25,12 @@ def test_a_stranger_watches_a_shared_shop(page, live_site):
     student = User.objects.create_user(username="cleo")
     pass_chapter(student, "shop-0")
     log_in(page, live_site, student)
+    page.set_viewport_size({"width": 390, "height": 400})
+    page.goto(f"{live_site}/progress/", wait_until="networkidle")
+    assert page.evaluate("!customElements.get('studio-board')"), "nobody sees the board yet"
+    page.locator("studio-board").scroll_into_view_if_needed()
+    expect(page.locator("studio-board .board-box").first).to_be_visible()
     page.set_viewport_size({"width": 390, "height": 800})
-    page.goto(f"{live_site}/progress/")
     page.get_by_role("link", name="Choose what to show").click()
     expect(page.locator(".showcase")).to_be_hidden()
     page.get_by_label("Your shop, with its verdicts").check()
