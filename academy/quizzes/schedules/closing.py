@@ -37,10 +37,11 @@ def select_open(
     is_open = Q(closes_at=None) | Q(closes_at__gt=at)
     sections = SectionDates.objects.filter(is_open, schedule=OuterRef("pk"))
     not_over = is_open | Exists(longer) | Exists(reopened) | Exists(sections) | (also or Q())
-    extended = Q(extends_dates=True, time_limit_s__isnull=False, extra_time_ends_at__gt=at)
+    # Last, because PostgreSQL keeps this order, and the extra time reads every member of a class.
+    extended = Q(extends_dates=True, time_limit_s__isnull=False) & Q(extra_time_ends_at__gt=at)
     last = Subquery(sections.order_by("-closes_at").values("closes_at")[:1])
     rows = rows.annotate(section_closes_at=last)
-    return rows.alias(extra_time_ends_at=express_last_closing(newest)).filter(extended | not_over)
+    return rows.alias(extra_time_ends_at=express_last_closing(newest)).filter(not_over | extended)
 
 
 def express_last_closing(overrides: QuerySet[PolicyOverride]) -> Func:
