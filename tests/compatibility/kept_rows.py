@@ -26,12 +26,15 @@ def rows(server, table, columns):
         return sorted(b"".join(map(bytes, copy)).splitlines())
 
 
-def count_kept_rows(backup, database_url):
-    """Fails if a row of the backup is missing or has changed."""
+def count_kept_rows(backup, database_url, encrypted=()):
+    """Fails if a row of the backup is missing or has changed. `encrypted` names each
+    "table.column" that has only row numbers in the backup's tables.
+    """
+    skipped = MIGRATED | {tuple(name.split(".")) for name in encrypted}
     with zipfile.ZipFile(backup) as archive, psycopg.connect(database_url) as server:
         tables = json.loads(archive.read("manifest.json"))["tables"]
         for name, table in tables.items():
-            stays = [(name, column) not in MIGRATED for column in table["columns"]]
+            stays = [(name, column) not in skipped for column in table["columns"]]
             lines = archive.read(f"tables/{name}.copy").splitlines()
             kept = sorted(b"\t".join(compress(line.split(b"\t"), stays)) for line in lines)
             found = (

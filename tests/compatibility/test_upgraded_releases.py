@@ -8,6 +8,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from academy.operations.archive import keys
 from academy.runtime.paths import ROOT
 from tests.compatibility.kept_rows import count_kept_rows
 from tests.compatibility.restored_site import ask
@@ -15,6 +16,11 @@ from tests.compatibility.restored_site import ask
 pytestmark = pytest.mark.slow
 
 HERE = Path(__file__).parent
+
+
+def check_survey(site, made, module):
+    expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
+    assert ask(site, ROOT, module, found="survey()")["found"] == expected
 
 
 @pytest.mark.parametrize(
@@ -38,5 +44,17 @@ def test_a_site_keeps_what_was_new_in_its_release(release, module, site, empty_d
         seeds = server.execute("SELECT value FROM academy_seedkey WHERE purpose = 'printed quiz'")
         own = hashlib.sha256(b"printed quiz" + archive.read("secret_key")).digest()
         assert seeds.fetchone() == (own,), "this machine has another SECRET_KEY"
-    expected = json.loads((made / "expected.json").read_text(encoding="utf-8"))
-    assert ask(site, ROOT, module, found="survey()")["found"] == expected
+    check_survey(site, made, module)
+
+
+@pytest.mark.parametrize(("release", "module"), [("0.9.0", "upgraded_night")])
+def test_a_site_with_encrypted_secrets_keeps_what_was_new_in_its_release(
+    release, module, site, empty_database
+):
+    """The restored site runs with the tests' SECRET_KEY, so its seeds need their stored keys."""
+    made = HERE / f"made_with_{release}"
+    site(ROOT, "restore", made / "site.backup", "--secret-key", made / "secret_key")
+    with zipfile.ZipFile(made / "site.backup") as archive:
+        _, secrets = keys.unlock_with(archive, made / "secret_key")
+    count_kept_rows(made / "site.backup", empty_database, encrypted=secrets.columns)
+    check_survey(site, made, module)
