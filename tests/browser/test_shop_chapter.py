@@ -100,7 +100,7 @@ def test_a_later_chapters_cause_names_the_remedy_only_after_a_hint(page, live_si
     button(page, "See what happens").click()
     button(page, "Stop").click()
     button(page, "Why did it fail?").click()
-    expect(page.get_by_text("The design misses an objective")).to_be_visible(**SIMULATED)
+    expect(page.get_by_role("heading", name="misses an objective")).to_be_visible(**SIMULATED)
     cause = page.locator(".design-cause")
     expect(cause).to_have_text("Cause: The whole flood reached Shop.", use_inner_text=True)
     button(page, "Give me a hint").click()
