@@ -9,6 +9,7 @@ import psycopg
 # To these tables a later version adds rows by itself. All others have exactly the rows they had.
 GROWS = {"auth_group_permissions", "auth_permission", "django_content_type", "django_migrations"}
 GROWS |= {"classes_invitation"}  # gets a closed line for each member from a roster
+GROWS |= {"quizzes_roomevent"}  # gets a decision for answers that have waited for seven days
 # Its rows become plans, which test_class_dates.py checks. The backups have none.
 REPLACED = "classes_classdate"
 # Columns that a migration removes or fills. Each migration has a test of its own.
