@@ -141,7 +141,7 @@ def paused(
         "embargo": embargo,
         "unsaved": unsaved or {},
         "size": found.items.count(),
-        "answered": found.items.exclude(draft=None).count(),
+        "answered": sum(map(presentation.is_answered, found.items.all())),
         "remains": available_quizzes.remains(Viewer(request.user), found.quiz.lesson),
     }
     page["can_begin_anew"] = not found.is_review and found.quiz in page["remains"].get(

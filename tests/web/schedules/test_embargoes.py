@@ -516,6 +516,7 @@ def test_the_page_says_why_and_what_is_open(schedule, quiz, alice, client, lesso
 def test_practice_under_way_rests_and_keeps_its_answers(schedule, quiz, bob, alice, as_user):
     running = lifecycle.begin(bob, quiz)
     slots = slots_of(running)
+    challenges.begin(running.items.get(slot=slots["q-elect"]), bob)  # playing is an answer too
     held = schedule(alice)
     client, votes, number = as_user(bob), slots["q-votes"], slots["q-long"]
     draft = f"/attempts/{running.pk}/{votes}/draft/"
@@ -531,7 +532,7 @@ def test_practice_under_way_rests_and_keeps_its_answers(schedule, quiz, bob, ali
     shown = client.post(f"/attempts/{running.pk}/submit/", sent)
     assert shown.status_code == 422
     assert f"Question {number}: a hundred" in shown.content.decode()
-    assert "1 of 8 questions answered so far" in shown.content.decode()
+    assert "2 of 8 questions answered so far" in shown.content.decode()
     QuizSchedule.objects.filter(pk=held.pk).update(closes_at=timezone.now())
     shown = client.get(f"/attempts/{running.pk}/").content.decode()
     assert "How many votes make a leader" in shown
