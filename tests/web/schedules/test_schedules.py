@@ -120,9 +120,9 @@ def cell_of(schedule, user):
 def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
     typed = RULES | {
         "quiz": quiz.pk,
-        "opens_at": "2027-03-01T08:00",
-        "due_at": "2027-03-08T18:00",
-        "closes_at": "2027-03-12T18:00",
+        "opens_at": "2037-03-01T08:00",
+        "due_at": "2037-03-08T18:00",
+        "closes_at": "2037-03-12T18:00",
         "time_limit": "45",
         "grace_s": "30",
         "attempts_max": "3",
@@ -141,7 +141,7 @@ def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
     assert "Set Check clocks for this class." in said
     made = QuizSchedule.objects.get()
     assert (made.quiz, made.school_class) == (quiz, school)
-    assert made.due_at == time_zones.moment(datetime.datetime(2027, 3, 8, 18), school.zone)
+    assert made.due_at == time_zones.moment(datetime.datetime(2037, 3, 8, 18), school.zone)
     assert made.due_at.astimezone(datetime.UTC).hour == 17
     assert (made.time_limit_s, made.grace_s, made.attempts_max, made.aggregate) == (
         2700,
@@ -159,8 +159,8 @@ def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
         "9.1 Check clocks",
     )
     listed = page(ines.get(at(school, f"{made.pk}/")))
-    assert '80 % until <time datetime="2027-03-09T17:00:00Z"' in listed
-    assert '50 % until <time datetime="2027-03-11T17:00:00Z"' in listed
+    assert '80 % until <time datetime="2037-03-09T17:00:00Z"' in listed
+    assert '50 % until <time datetime="2037-03-11T17:00:00Z"' in listed
     assert "20 points, weight 2.5" in listed
 
 
@@ -291,13 +291,13 @@ def test_an_hour_that_the_clock_shows_twice_is_the_first_and_is_said(ines, schoo
     said = page(
         ines.post(
             at(school, "set/"),
-            RULES | {"quiz": quiz.pk, "closes_at": "2027-10-31T02:30"},
+            RULES | {"quiz": quiz.pk, "closes_at": "2037-10-25T02:30"},
             follow=True,
         )
     )
     assert "are put back then" in said
     assert QuizSchedule.objects.get().closes_at == datetime.datetime(
-        2027, 10, 31, 0, 30, tzinfo=datetime.UTC
+        2037, 10, 25, 0, 30, tzinfo=datetime.UTC
     )
 
 
