@@ -9,7 +9,8 @@ import psycopg
 # To these tables a later version adds rows by itself. All others have exactly the rows they had.
 GROWS = {"auth_group_permissions", "auth_permission", "django_content_type", "django_migrations"}
 GROWS |= {"classes_invitation"}  # gets a closed line for each member from a roster
-GROWS |= {"quizzes_roomevent"}  # gets a decision for answers that have waited for seven days
+# This table grows in one baseline only, and upgraded_room.py checks all of its rows.
+GROWS_IN = {("made_with_0.5.0", "quizzes_roomevent")}
 # Its rows become plans, which test_class_dates.py checks. The backups have none.
 REPLACED = "classes_classdate"
 # Columns that a migration removes or fills. Each migration has a test of its own.
@@ -41,6 +42,7 @@ def count_kept_rows(backup, database_url, encrypted=()):
             found = (
                 [] if name == REPLACED else rows(server, name, compress(table["columns"], stays))
             )
-            found = [row for row in found if name not in GROWS or row in kept]
+            grows = name in GROWS or (backup.parent.name, name) in GROWS_IN
+            found = [row for row in found if not grows or row in kept]
             assert found == kept, (name, set(found) ^ set(kept))
     return sum(table["rows"] for table in tables.values())

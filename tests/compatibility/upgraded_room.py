@@ -12,7 +12,7 @@ from academy.help_requests.models import HelpRequest
 from academy.quiz_management import releases
 from academy.quizzes.attempts import devices, lifecycle
 from academy.quizzes.marking import marks
-from academy.quizzes.models import Attempt, QuizSchedule, State
+from academy.quizzes.models import Attempt, QuizSchedule, RoomEvent, State
 from academy.quizzes.regrades import modes
 from academy.sample_class import building, midterm
 from academy.studio.models import Design
@@ -78,7 +78,7 @@ def finish_room():
         assert ('value="quorum"' in text) == (device == "laptop"), device
     fields = {"class": room.school_class_id, "code": ""}
     reply = client_of(dora).post(f"/quizzes/{room.quiz.name}/begin/", fields)
-    events = [f"{event.user.username} {event.kind}" for event in room.room_events.all()]
+    events = [f"{event.user.username} {event.kind}" for event in RoomEvent.objects.all()]
     # The answer from her phone is over seven days old, so the upgrade has declined it.
     events.remove("cleo reviewed")
     found = {"events": events}
