@@ -136,12 +136,13 @@ def paused(
     """Practice whose questions are under embargo meanwhile: what was answered stays. `unsaved`:
     what was typed and could not be kept.
     """
+    items = list(found.items.all())
     page: dict[str, Any] = {
         "attempt": found,
         "embargo": embargo,
         "unsaved": unsaved or {},
-        "size": found.items.count(),
-        "answered": sum(map(presentation.is_answered, found.items.all())),
+        "size": len(items),
+        "answered": sum(map(presentation.is_answered, items)),
         "remains": available_quizzes.remains(Viewer(request.user), found.quiz.lesson),
     }
     page["can_begin_anew"] = not found.is_review and found.quiz in page["remains"].get(
