@@ -25,7 +25,9 @@ from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
 from academy.studio import board
 from academy.studio.briefs import why_private
 from academy.studio.chapters.shops import Shop, index_by_slug, is_chapter, make_shop
+from academy.studio.diagrams import lay_out
 from academy.studio.models import FirstPass
+from labs.catalog.studio.design import read_design
 from labs.models import ChallengePassed, Run
 from labs.pages.cards import Card
 from labs.places import Kind, Place
@@ -149,6 +151,11 @@ class Progress:
         if why_private(self.path.user, newest.brief.slug):
             return None
         return board.calm(board.sketch("Your shop", newest.passed.drawing, newest.brief))
+
+    @property
+    def shop_diagram(self) -> dict[str, Any] | None:
+        """The same design as a still picture, for paper and until the board has loaded."""
+        return self.shop_board and lay_out(read_design(self.shop_board["design"]))
 
     @cached_property
     def exercises(self) -> list[ExerciseProgress]:

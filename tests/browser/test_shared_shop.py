@@ -28,8 +28,14 @@ def test_a_stranger_watches_a_shared_shop(page, live_site):
     page.set_viewport_size({"width": 390, "height": 400})
     page.goto(f"{live_site}/progress/", wait_until="networkidle")
     assert page.evaluate("!customElements.get('studio-board')"), "nobody sees the board yet"
-    page.locator("studio-board").scroll_into_view_if_needed()
+    diagram = page.locator(".shop-standing .design-diagram")
+    expect(diagram).to_be_visible()  # so somebody who goes offline now still has a picture
+    page.locator("studio-board").evaluate("board => board.scrollIntoView()")
     expect(page.locator("studio-board .board-box").first).to_be_visible()
+    expect(diagram).to_be_hidden()
+    page.emulate_media(media="print")
+    expect(diagram).to_be_visible()
+    page.emulate_media(media="screen")
     page.set_viewport_size({"width": 390, "height": 800})
     page.get_by_role("link", name="Choose what to show").click()
     expect(page.locator(".showcase")).to_be_hidden()
