@@ -118,6 +118,30 @@ def test_a_test_that_cannot_run_is_listed_with_its_remedy_and_fails_in_ci(run_py
     assert remedy in output and "1 passed, " in output and " 1 error in " in output
 
 
+HANGS = """
+import threading
+import pytest
+from academy.operations.testing import pytest_hangs
+
+@pytest.fixture
+def stuck_page():
+    yield
+    threading.Event().wait(120)
+
+def test_page(stuck_page):
+    pytest_hangs.TIMEOUT_S = 0.5
+    pytest.fail("The page did not answer.")
+"""
+
+
+@pytest.mark.budgeted
+def test_a_run_ends_with_its_failures_when_a_teardown_hangs(run_pytest):
+    output = run_pytest(HANGS, "-n1", "--dist=loadfile")
+    assert "line 9 in stuck_page" in output
+    assert "crashed while running 'test_sample.py::test_page'" in output
+    assert "Failed: The page did not answer." in output and "replacing" not in output
+
+
 def test_the_workflow_runs_every_stage_of_ci(checkout):
     stages = re.search(r"^stages=\((.*)\)", (checkout / ".ci/run").read_text(), re.MULTILINE)[1]
     workflow = yaml.safe_load((checkout / ".github/workflows/ci.yml").read_text())
