@@ -5,6 +5,7 @@ import uuid
 from urllib.parse import parse_qs
 
 import pytest
+from django.db import transaction
 from playwright.sync_api import expect
 
 from academy.accounts.models import User
@@ -192,10 +193,11 @@ def test_an_instructor_accepts_late_answers(page, live_site, scheduled, monkeypa
     members.enrol(school_class, User.objects.create_user("bob"), JoinMethod.CODE)
     students = User.objects.filter(username__in=["alice", "bob"])
     attempts = [lifecycle.begin(user, scheduled.quiz, school_class) for user in students]
-    let_pass(scheduled, 3640)
-    for attempt in attempts:
-        with pytest.raises(AttemptOver):
-            lifecycle.save(attempt.pk, attempt.user, 1, lifecycle.Sent(answer="b", base_rev=0))
+    with transaction.atomic():  # an answer that came after the worker's mark would start unticked
+        let_pass(scheduled, 3640)
+        for attempt in attempts:
+            with pytest.raises(AttemptOver):
+                lifecycle.save(attempt.pk, attempt.user, 1, lifecycle.Sent(answer="b", base_rev=0))
     log_in(page, live_site, User.objects.get(username="ines"))
     page.goto(f"{live_site}/classes/{school_class.pk}/quizzes/{scheduled.pk}/attempts/")
     page.get_by_role("link", name="Slow periods and late answers").click()
