@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from labs.catalog import find
 from labs.pages.panels import panels_of
-from tests.lab_page import show_panel, until
+from tests.lab_page import player, show_panel, until
 
 pytestmark = pytest.mark.slow
 
@@ -26,6 +26,9 @@ def opened(stage: Any, lab: str, width: int, height: int = 900) -> Any:
 @pytest.mark.parametrize(("lab", "width"), [("raft", 1440), ("sharding", 768), ("caching", 360)])
 def test_every_panel_is_in_a_group_of_few(stage: Any, lab: str, width: int) -> None:
     page = opened(stage, lab, width)
+    # A run that plays on gives the panels ever more to draw, the slower the machine is.
+    until(page, "p.clock.t_us > 500_000")
+    player(page, "p.transport.pause()")
     for panel in panels_of(find(lab)):
         show_panel(page, panel["title"])
         expect(page.get_by_role("tabpanel")).to_have_accessible_name(panel["title"])
