@@ -414,3 +414,7 @@ def test_the_closing_lines_count_all_runs():
         "To run the budgeted tests: python3 manage.py test --budgeted",
         "tests: 9 passed, 2 failed, 4 skipped",
     ]
+    assert describe_tests({"slow": 4300}, Counter(), total_s=4600) == [
+        "The guards left no time for any budgeted test. "
+        "To run the budgeted tests: python3 manage.py test --budgeted"
+    ]

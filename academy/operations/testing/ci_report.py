@@ -45,6 +45,8 @@ def describe_tests(ended: dict[str, int], outcomes: Counter[str], total_s: int) 
             if unreached
             else "All budgeted tests were reached.",
         ]
+    elif "slow" in ended:
+        lines.append(f"The guards left no time for any budgeted test. {REMEDY}")
     if outcomes:
         failed = outcomes["failed"] + outcomes["error"]
         lines.append(
