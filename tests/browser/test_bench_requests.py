@@ -29,6 +29,7 @@ def assert_same_files(student, paths):
     assert len(files ^ student.cached) <= len(files) / 5, files ^ student.cached
 
 
+@pytest.mark.budgeted
 def test_a_simulated_student_writes_a_quiz_as_a_browser_does(alice, live_site, scheduled):
     paths, sent = record_paths(alice), set()
     begin(alice, live_site)

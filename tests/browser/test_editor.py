@@ -223,6 +223,7 @@ def write_the_lesson(page, live_site):
     expect(page.get_by_text("Revision 1 is published.")).to_be_visible()
 
 
+@pytest.mark.budgeted
 def test_a_lesson_is_made_without_markup_published_and_taken(ines, live_site, django_user_model):
     page = ines
     page.set_viewport_size({"width": 1440, "height": 900})
@@ -292,6 +293,7 @@ def test_a_recording_with_chosen_controls_becomes_a_challenge(new_lesson):
     assert "1. Make requests fail. {see: slow or set_rule then errors > 1}" in text
 
 
+@pytest.mark.budgeted
 def test_a_diagram_is_drawn_as_it_is_typed_and_an_error_names_its_line(new_lesson):
     dialog = insert(new_lesson, "Diagram…")
     expect(dialog.get_by_role("img", name="Sequence diagram")).to_be_visible(timeout=WAIT_MS)

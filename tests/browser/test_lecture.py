@@ -72,6 +72,7 @@ def test_a_student_follows_branches_off_and_comes_back(live_site, page, new_cont
     assert errors == []
 
 
+@pytest.mark.budgeted
 def test_the_class_answers_a_drawn_question(live_site, page, new_context):
     lecture, ines, alice, _ = lecture_with_people()
     presenter, student = page, new_context(viewport={"width": 390, "height": 800}).new_page()

@@ -7,7 +7,7 @@ from lessons.publishing import revisions
 from tests.lab_page import log_in, until
 from tests.lecture_hall import LESSON, lecture_with_people
 
-pytestmark = [pytest.mark.slow, pytest.mark.budgeted, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 STEPS = """[Stop the leader](lab:first#crash-leader). {see: crash then 0.1s}
 
    It is down.
@@ -58,6 +58,7 @@ def room(live_site, page, new_context):
     assert room.errors == []
 
 
+@pytest.mark.budgeted
 def test_the_room_predicts_votes_again_and_sees_the_figure_answer(room):
     room.press("3")
     room.press("Enter", "open")
@@ -89,6 +90,7 @@ def test_the_room_predicts_votes_again_and_sees_the_figure_answer(room):
     room.press("PageUp", "again")
 
 
+@pytest.mark.budgeted
 def test_one_key_asks_an_unplanned_question_and_the_notes_can_restore_full_screen(room):
     room.press("f")
     room.projector.wait_for_function("() => document.fullscreenElement")

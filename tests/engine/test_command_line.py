@@ -63,6 +63,7 @@ def test_the_list_is_the_catalogue_as_json():
     assert {"nodes", "latency_ms"} <= {p["name"] for p in raft["parameters"]}
 
 
+@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("args", "words"),
     [
@@ -101,6 +102,7 @@ def test_a_script_is_played_and_the_run_can_be_dumped(tmp_path):
     assert load(find("raft"), saved.read_bytes()).frontier_us == 4_000_000
 
 
+@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("text", "words"),
     [
