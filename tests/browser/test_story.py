@@ -119,10 +119,10 @@ def test_scrubbing_back_shows_the_old_leader_and_a_reload_is_at_the_same_run(les
 
 
 def test_acting_in_the_past_makes_a_branch_and_the_first_run_stays(lesson):
-    stop_the_leader(lesson)
+    _, term = stop_the_leader(lesson)
     first = Run.objects.get()
     at_us = first.commands.get().at_us
-    until(lesson, f"p.viewer.now.t_us > {at_us + 400_000}")
+    until(lesson, f"{LEADER}?.state.term > {term}")  # the guide pauses there
     to_the_workbench(lesson)
     drag(lesson, at_us // 1000 - 50)
     until(lesson, f"p.viewer.now.t_us < {at_us}")
