@@ -54,7 +54,7 @@ def test_the_customers_bear_a_crash_and_keys_repair_it(new_context, live_site):
 
     # the sheet can open under the finger, so a tap on the drawing must not end in a click
     page.evaluate("() => addEventListener('click', () => (window.clicked = true), true)")
-    item(page, "database").locator(".box-name").tap()
+    item(page, "database").tap()  # its scroll margin, unlike a label's, clears the head and foot
     expect(page.get_by_role("group", name="Selection")).to_contain_text("Database")
     assert not page.evaluate("window.clicked")
 
