@@ -7,7 +7,7 @@ a worker has none, and simulates in its own process.
 import json
 import time
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from hashlib import sha256
@@ -24,6 +24,7 @@ from labs.runs.faults import LabFaulty
 
 WAIT_S_MAX = 20.0  # of one request, in total
 PAUSE_S_MIN, PAUSE_S_MAX = 0.1, 2.0
+TIME_SLICE_S = 0.25
 RESULT_KEPT_S = {"default": 24 * 3600, "live": 60}  # by queue
 # The errors that callers tell apart. They go by name, because each release has its own `Unclear`.
 ERRORS = {error.__name__: error for error in (LabFaulty, ParameterError, Unclear)}
@@ -99,6 +100,19 @@ def wait_for[Result](act: Callable[[], Result]) -> Result:
         workers.pause(pause_s)
         workers.waited_s += time.monotonic() - began_s
         pause_s = min(pause_s * 1.5, PAUSE_S_MAX)
+
+
+def take_turns[Item](items: Iterable[Item]) -> Iterator[Item]:
+    """For a long loop in a request, which would hold up its visitor's other requests. They go first
+    after each time slice, unless a transaction is open.
+    """
+    workers, began_s = current.get(), time.monotonic()
+    for item in items:
+        is_due = time.monotonic() - began_s >= TIME_SLICE_S
+        if workers and is_due and not connection.in_atomic_block:
+            workers.pause(0)
+            began_s = time.monotonic()
+        yield item
 
 
 def on_worker[Result](

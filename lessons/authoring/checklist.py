@@ -10,6 +10,7 @@ from typing import Any
 from django.template import TemplateDoesNotExist
 from django.template.loader import get_template
 
+from labs.runs.workers import take_turns
 from lessons.authoring.import_reports import check_missing_pictures, check_speaker_notes
 from lessons.content import blocks, concepts, media, pages, text_limits
 from lessons.content.course_files import anchors_of
@@ -84,7 +85,7 @@ def build_checklist(lesson: Lesson, source: str, errors: list[Problem], author: 
     if text.unread:
         return Checklist(errors=sort_problems(errors), warnings=())
     surveyed = () if errors else survey_predictions(text)
-    faults = (fault for question in text.questions for fault in survey.find_problems(question))
+    faults = (fault for one in take_turns(text.questions) for fault in survey.find_problems(one))
     tolerated = [fault for fault in (*faults, *text.problems) if fault not in errors]  # published
     warnings = sort_problems([*find_warnings(text, source), *surveyed, *tolerated])
     return Checklist(

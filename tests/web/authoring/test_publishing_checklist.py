@@ -3,7 +3,9 @@
 from unittest.mock import Mock
 
 import pytest
+from django.db import transaction
 
+from labs.runs import workers
 from lessons.authoring import checklist
 from lessons.content import unclosed
 from lessons.content.text import parse
@@ -181,6 +183,20 @@ def test_publishing_reads_no_other_lesson_and_surveys_only_changed_questions(
     publish(source.replace("10..90", "10..80"), 3)
     assert surveyed.called
     assert other not in [call.args[0] for call in parsed.call_args_list]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_long_survey_lets_other_requests_go_first(lesson, lesson_source, monkeypatch):
+    def list_pauses(time_slice_s):
+        monkeypatch.setattr(workers, "TIME_SLICE_S", time_slice_s)
+        with workers.delegate_to(request := Mock()):
+            checklist.build_checklist(lesson, lesson_source() + VARIED, [], None)
+        return [call.args[0] for call in request.pause.call_args_list]
+
+    assert list_pauses(3600) == []
+    assert list_pauses(0) == [0] * len(parse(lesson_source() + VARIED).questions) != []
+    with transaction.atomic():
+        assert list_pauses(0) == []
 
 
 def test_a_question_of_another_lesson_is_refused_until_that_is_withdrawn(lesson, lesson_source):
