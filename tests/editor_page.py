@@ -50,7 +50,7 @@ def press(page, name):
     """A button that loads the editor again. Saving a draft can change the address before that."""
     if name in UNDER_MORE:
         page.locator(".editor-bar").get_by_role("button", name="More").click()
-    with page.expect_event("load"):
+    with page.expect_event("load", timeout=WAIT_MS):  # a first check of a lesson takes long
         page.get_by_role("button", name=name, exact=True).click()
     ready(page)
 
