@@ -277,7 +277,7 @@ def give_up_slot() -> None:
 
 
 @contextmanager
-def step_aside() -> Iterator[None]:
+def step_aside(*, keeps_place: bool = True) -> Iterator[None]:
     """Gives up the slot for the block. The view then queues again, or all those that waited for
     the same thing would go on at once.
     """
@@ -286,6 +286,8 @@ def step_aside() -> Iterator[None]:
         yield
     finally:
         if turn := current_turn.get():
+            if not keeps_place:
+                turn.since_s = clock.read_unix_s()
             asyncio.run_coroutine_threadsafe(turn.resume(), turn.loop).result()
 
 

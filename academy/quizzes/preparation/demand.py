@@ -37,7 +37,8 @@ class CeleryWorkers(workers.Workers):
         transaction.on_commit(lambda: send_once(tasks.stock_questions, version_ids, runs))
 
     def pause(self, seconds: float) -> None:
-        with page_queue.step_aside():
+        # Two long loops that kept their places would only pass the slot to each other.
+        with page_queue.step_aside(keeps_place=seconds > 0):
             time.sleep(seconds)
 
 

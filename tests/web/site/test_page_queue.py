@@ -10,6 +10,7 @@ from dataclasses import replace
 import pytest
 from django.urls import resolve
 
+from academy.quizzes.preparation.demand import CeleryWorkers
 from academy.web import arrivals, page_queue, priorities, rush
 from academy.web.priorities import ANSWER, BEGIN, ENTRY, EXAM, INVIGILATION, ORDINARY, POLL
 from labs.live import redis_client
@@ -389,6 +390,34 @@ async def test_whether_the_site_lives_is_answered_at_once():
     site.ask("/readyz")
     await settle()
     assert site.begun == ["/readyz"]
+
+
+async def test_a_long_loop_that_takes_turns_queues_again_behind_later_pages():
+    site, queued, done = Site(pages_max=1), threading.Event(), []
+
+    def view():
+        assert queued.wait(20)
+        CeleryWorkers().pause(0)
+        done.append(list(site.begun))
+
+    async def app(scope, receive, send):
+        loops = scope["path"] == "loop"
+        await (asyncio.to_thread(view) if loops else site.answer(scope, receive, send))
+
+    site.turns.app = app
+    for path in ("loop", "second", "third"):
+        site.ask(path)
+    await site.wait_until_queued(2)
+    queued.set()
+    await site.wait_until_begun("second")
+    await site.wait_until_queued(2)
+    site.finish("second")
+    await site.wait_until_begun("third")
+    site.ask("fourth")
+    site.finish("third")
+    await site.wait_until_begun("fourth")
+    assert done == [["second", "third"]]
+    await site.close()
 
 
 async def test_a_page_that_stepped_aside_queues_again_ahead_of_later_ones():
