@@ -414,13 +414,13 @@ ALLAUTH_TRUSTED_PROXY_COUNT = env.int("TRUSTED_PROXY_COUNT", 0)
 # labs may not import accounts; it calls this by name
 LABS_ENSURE_USER = "academy.accounts.guests.ensure_user"
 LABS_MAY_WATCH = "academy.lectures.presenting.may_watch"  # nor classes
-LABS_WHY_EMBARGOED = "academy.studio.briefs.why_run_is_embargoed"  # nor quizzes and the studio
+LABS_WHY_NO_SHARING = "academy.studio.briefs.why_no_sharing"  # nor quizzes and the studio
 LABS_DIVERT = "academy.quizzes.pages.assignments.divert"  # to the assignment, if a lab is graded
 LABS_MUST_YIELD = "academy.web.rush.must_yield"
 LABS_EXPLAIN_FULL_DISK = "academy.site.full_disk.explain_full_disk"
 CLASSES_REPORT_GRADES = "academy.gradebook.grade_changes.review"
 QUIZZES_REVIEW_MARKS = "academy.gradebook.predictions.review"
-EXERCISES_ARE_PLANNED = "academy.planning.coming_exercises.is_any_coming"
+LESSONS_COUNT_PLANNERS = "academy.planning.openings.count_other_planners"
 LESSONS_QUIZ_USES = "academy.quizzes.schedules.uses.of"  # lessons may not import quizzes
 LESSONS_COUNT_ANSWERERS = "academy.quizzes.schedules.uses.count_answerers"
 LESSONS_OPENINGS = "academy.planning.openings.list_openings"  # nor plans

@@ -185,7 +185,7 @@ class LabTried(models.Model):
 
 class ChallengePassed(models.Model):
     """A challenge was met in a run, as a worker saw it. It is shown as progress if the student had
-    taken the challenge on; no grade is made of it.
+    taken the challenge on. A mark is made only of its replay.
     """
 
     user = models.ForeignKey(

@@ -1,4 +1,4 @@
-"""Where a run was started, which decides embargoes, access in an exam, progress and pausing.
+"""Where a run was started, which decides sharing, access in an exam, progress and pausing.
 
 A place is stored as `KIND:KEY`, sometimes with `:DETAIL`, or as `PAGE#NAME` for a block of a page.
 Browsers name places too, so any text is one: it has no kind, or a key that names no row. To add a

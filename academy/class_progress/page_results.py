@@ -19,7 +19,6 @@ from academy.learning.completion import Completion
 from academy.planning.catalogue import Course, load_course
 from academy.planning.skipping import list_page_entries
 from academy.planning.terms import Entry, Term, personalise
-from academy.quizzes.schedules.visibility import Viewer
 from lessons.content.page_changes import CoursePage
 
 
@@ -60,7 +59,7 @@ def load_results(
     return PageResults(
         school_class=school_class,
         readers=count_readers(term, reading, course, is_exact=len(planned.steps) == 1),
-        topics=topics.count_topics(school_class, entries, course, Viewer(viewer), count_answers),
+        topics=topics.count_topics(school_class, entries, course, viewer, count_answers),
         planned_quizzes=[entry.name for entry in quizzes],
         week_id=next((week.pk for week in term.weeks if planned in week.entries), None),
     )

@@ -11,13 +11,12 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cached_property
 from math import inf
-from typing import Literal
 
 from academy.class_progress import sharing
 from academy.classes import names
 from academy.classes.models import Membership, SchoolClass
 from academy.gradebook.section_filter import SectionFilter
-from academy.gradebook.standings import ClassStandings, Outcome
+from academy.gradebook.standings import ClassStandings, Status
 from academy.learning.completion import ALWAYS, NOBODY, Completion, Goal, Seconds, to_datetime
 from academy.planning import terms
 from academy.planning.catalogue import Course, load_course
@@ -26,16 +25,7 @@ from academy.quizzes.models.schedules import QuizSchedule
 from academy.quizzes.schedules import policy
 from lessons.course.outlines import Shape
 
-State = Literal["done", "overdue", "open", "optional", "excused", "unmarked", "joined-late"]
-STATES: dict[Outcome, State] = {
-    Outcome.OPEN: "open",
-    Outcome.OVERDUE: "overdue",
-    Outcome.MISSED: "overdue",
-    Outcome.JOINED_LATE: "joined-late",
-    Outcome.UNMARKED: "unmarked",
-    Outcome.DONE: "done",
-    Outcome.EXCUSED: "excused",
-}
+LATE = (Status.OVERDUE, Status.MISSED)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,13 +34,13 @@ class Tally:
 
     week: TermWeek
     entries: Sequence[Entry]
-    states: Sequence[State]  # of `entries`
+    states: Sequence[Status]  # of `entries`
     done: int
     overdue: int
     total: int
 
     @property
-    def rows(self) -> Iterator[tuple[Entry, State]]:
+    def rows(self) -> Iterator[tuple[Entry, Status]]:
         return zip(self.entries, self.states, strict=True)
 
 
@@ -60,10 +50,10 @@ class Demand:
 
     weeks: list[tuple[TermWeek, list[Entry]]]
     reached: list[Seconds]  # by nobody for graded work, which the gradebook's standings decide
-    undone: list[State]  # the state of an ungraded entry that is not done
+    undone: list[Status]  # the state of an ungraded entry that is not done
     graded: list[tuple[int, QuizSchedule]]  # with their positions
 
-    def count_weeks(self, states: Sequence[State]) -> Iterator[Tally]:
+    def count_weeks(self, states: Sequence[Status]) -> Iterator[Tally]:
         end = 0
         for week, entries in self.weeks:
             start, end = end, end + len(entries)
@@ -77,7 +67,7 @@ class Demand:
                 entries=entries,
                 states=states[start:end],
                 done=counted.count("done"),
-                overdue=counted.count("overdue"),
+                overdue=sum(state in LATE for state in counted),
                 total=len(counted),
             )
 
@@ -86,8 +76,9 @@ class Demand:
 class Standing:
     enrolment: Membership
     demand: Demand | None = None  # None unless it is shared, and then the other fields are empty
-    states: Sequence[State] = ()
-    overdue: int = 0
+    states: Sequence[Status] = ()
+    missed: int = 0  # homework and exams that are past due without a result
+    overdue: int = 0  # pages and other work without a grade
     last_active: date | None = None  # in the class's time zone
 
     @property
@@ -99,8 +90,10 @@ class Standing:
         """One for each of `ClassProgress.weeks`. Only the students on a page need them."""
         return list(self.demand.count_weeks(self.states)) if self.demand else []
 
-    def list_overdue(self) -> list[Entry]:
-        return [entry for one in self.tallies for entry, state in one.rows if state == "overdue"]
+    def list_late(self) -> list[Entry]:
+        """Homework and exams first."""
+        late = [entry for one in self.tallies for entry, state in one.rows if state in LATE]
+        return sorted(late, key=lambda entry: entry.schedule is None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -120,7 +113,7 @@ class ClassProgress:
 
     @property
     def behind(self) -> list[Standing]:
-        return [one for one in self.standings if one.overdue]
+        return [one for one in self.standings if one.missed or one.overdue]
 
     @property
     def uninformed(self) -> list[Standing]:
@@ -134,7 +127,7 @@ class ClassProgress:
             self.standings,
             key=lambda one: (
                 not one.is_shared,
-                0 if order == "active" else -one.overdue,
+                (0, 0) if order == "active" else (-one.missed, -one.overdue),
                 one.last_active or date.min,
             ),
         )
@@ -190,20 +183,22 @@ class Assessor:
             self.demands[id(term)] = self.read_demand(term)
         user, demand = enrolment.user_id, self.demands[id(term)]
         times = [reached.get(user) for reached in demand.reached]
-        states: list[State] = [
-            undone if at is None else "done"
+        states: list[Status] = [
+            undone if at is None else Status.DONE
             for at, undone in zip(times, demand.undone, strict=True)
         ]
         last = to_datetime(max(filter(None, times), default=-inf))
         for position, schedule in demand.graded:
             summary = self.graded.summarise(schedule, user)
-            states[position] = STATES[summary.outcome]
+            states[position] = summary.status
             last = max(last, summary.worked_at or last)
+        missed = sum(states[position] in LATE for position, _ in demand.graded)
         return Standing(
             enrolment=enrolment,
             demand=demand,
             states=states,
-            overdue=states.count("overdue"),
+            missed=missed,
+            overdue=sum(state in LATE for state in states) - missed,
             last_active=None if last == ALWAYS else last.astimezone(self.zone).date(),
         )
 
@@ -229,10 +224,10 @@ class Assessor:
             self.reached[entry.key] = goal.map_reached(self.completion.users)
         return self.reached[entry.key]
 
-    def describe_undone(self, entry: Entry) -> State:
+    def describe_undone(self, entry: Entry) -> Status:
         if entry.is_excused:
-            return "excused"
+            return Status.EXCUSED
         if entry.status == "optional":
-            return "optional"
+            return Status.OPTIONAL
         deadline = entry.due_at or entry.closes_at
-        return "overdue" if deadline and deadline < self.at else "open"
+        return Status.OVERDUE if deadline and deadline < self.at else Status.OPEN

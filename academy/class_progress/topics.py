@@ -23,7 +23,7 @@ from academy.insight.first_attempts import EFFECTIVE, FIRST_CHECK, LISTED_ANSWER
 from academy.planning.catalogue import Course
 from academy.planning.terms import Entry, Term, TermWeek
 from academy.quizzes.models import OVER
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import find_hidden
 from lessons.concepts import own_concepts
 from lessons.course.outlines import Shape
 from lessons.item_bank import question_store
@@ -90,7 +90,7 @@ def list_topics(
 ) -> list[Topic]:
     """The worst first, by both the share and the number of wrong answers."""
     entries = [entry for week in weeks for entry in week.entries if not entry.is_missing]
-    topics = count_topics(term.school_class, entries, course, Viewer(viewer, at), add_up)
+    topics = count_topics(term.school_class, entries, course, viewer, add_up)
     return sorted(topics, key=lambda topic: (-topic.total.share * topic.total.wrong, topic.id))
 
 
@@ -98,7 +98,7 @@ def count_topics(
     school_class: SchoolClass,
     entries: Sequence[Entry],
     course: Course,
-    viewer: Viewer,
+    viewer: Any,
     count: Count,
 ) -> list[Topic]:
     students = list(sharing.list_students(school_class))
@@ -180,7 +180,7 @@ def read_answers(
     values: dict[str, Any] = {
         "class": school_class.pk,
         "over": [str(state) for state in OVER],
-        "graded": [name for name, entry in quizzes.items() if entry.schedule],
+        "graded": [name for name, entry in quizzes.items() if entry.is_exam],
         "practised": [name for name, entry in quizzes.items() if not entry.schedule],
         "students": students,
         "sharing": shared,
@@ -197,7 +197,7 @@ def list_questions(
     quizzes: Mapping[str, Entry],
     shapes: Mapping[str, Shape],
     answers: Answers,
-    viewer: Viewer,
+    viewer: Any,
     count: Count,
 ) -> Iterator[Topic]:
     counted = [key for key, given in answers.items() if count([Answer(one) for one, _ in given])]
@@ -205,9 +205,7 @@ def list_questions(
         return
     versions = QuestionVersion.objects.select_related("question").in_bulk([pk for _, pk in counted])
     taught = {one.slug: (one.lesson, one.section) for one in own_concepts.list_concepts()}
-    hidden = viewer.find_hidden(
-        Use.STATISTICS, {version.question.uid for version in versions.values()}
-    )
+    hidden = find_hidden(viewer, {version.question.uid for version in versions.values()})
     for quiz, pk in counted:
         version, entry = versions[pk], quizzes[quiz]
         if version.question.uid in hidden:

@@ -101,6 +101,12 @@ class ClassForm(forms.ModelForm):
         model = SchoolClass
         fields = ["name", "time_zone", "opens_on", "closes_on"]
 
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for name in ("opens_on", "closes_on") if hasattr(self.instance, "plan") else ():
+            self.fields[name].disabled = True
+            self.fields[name].help_text = "It follows the plan."
+
     def clean(self) -> dict[str, Any]:
         data = super().clean() or {}
         first, last = data.get("opens_on"), data.get("closes_on")

@@ -19,3 +19,7 @@ rules_changed = Signal()
 # `school_class` and `moves`, which are pairs of an enrolment and a section or None: these students
 # are about to change their section. Sent in the same way.
 sections_changing = Signal()
+
+
+# `school_class` is new, and no copy of another.
+created = Signal()

@@ -23,7 +23,7 @@ from django.views.decorators.http import require_GET, require_http_methods, requ
 
 from academy.accounts.models import User
 from academy.accounts.recent_login import ask_for_login
-from academy.classes import door, matching, members, names, paging, time_zones
+from academy.classes import door, matching, members, names, paging, signals, time_zones
 from academy.classes.access import may_open_classes
 from academy.classes.codes import spelled
 from academy.classes.forms import AddForm, ClassForm, CodeForm, DetailsForm, NameForm
@@ -84,6 +84,7 @@ def open_class(request: HttpRequest) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         try:
             made = members.open_class(request.user, form.instance)
+            signals.created.send(SchoolClass, school_class=made)
         except Refused as refused:
             form.add_error(None, str(refused))
         else:

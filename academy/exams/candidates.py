@@ -12,6 +12,7 @@ from academy.classes import holds
 from academy.classes.models import SchoolClass
 from academy.exams.models import Exam
 from academy.question_bank.access import select_listed
+from academy.quizzes.schedules import released_keys
 from labs.studio.dealt import pools
 from lessons.item_bank import effort, ranking, selection
 from lessons.item_bank.selection import Criteria
@@ -90,11 +91,17 @@ def search_questions(
 
 def list_drawable(exam: Exam, user: Any, search: Criteria | None = None) -> list[Candidate]:
     """The candidates for a draw: quick types unless others are asked for, and nothing
-    from the exam of a lesson, which its author is probably saving for another day.
+    from the exam of a lesson, which its author is probably saving for another day. Nor does it
+    take a question whose key is known: a quick public one with a fixed key, or one that a class
+    was shown.
     """
     criteria = search or Criteria(pages=exam.pages)
     types = criteria.types or list(filter(registry.is_quick, registry.types()))
     allowed = select_allowed(exam.school_class, user).exclude(is_private=True, stands_alone=False)
+    released = {uid for uids in released_keys.map_released().values() for uid in uids}
+    quick = list(filter(registry.is_quick, registry.types()))
+    is_known = Q(is_private=False, current__has_fixed_key=True, type__in=quick)
+    allowed = allowed.exclude(is_known | Q(uid__in=released))
     criteria = replace(criteria, types=types)
     if search:
         questions = search_questions(allowed, user, criteria)

@@ -61,6 +61,7 @@ class Draft:
     exam: Exam
     schedule: QuizSchedule | None
     rows: list[Row]
+    user: Any
 
     @cached_property
     def sample(self) -> list[Candidate]:
@@ -145,6 +146,17 @@ class Draft:
         taught = scope.list_taught_concepts(self.exam.pages)
         return [concept for concept in taught if concept not in self.covered_concepts]
 
+    @cached_property
+    def uncovered_pages(self) -> list[str]:
+        """The titles of those for which a draw has no question that practice does not give away."""
+        sections = selection.map_sections()
+        offered = (*candidates.list_drawable(self.exam, self.user), *self.questions.values())
+        covered = {sections.get(page) for one in offered for page in one.question.pages}
+        lessons = scope.list_lessons(self.exam.school_class)
+        titles = {name: title for lesson in lessons for name, title in lesson.pages.items()}
+        missing = (page for page in self.exam.pages if page in titles and page not in covered)
+        return [f"{page.partition('/')[0]} {titles[page]}" for page in missing]
+
     @property
     def spread(self) -> dict[str, list[tuple[str, int]]]:
         """The number of questions of each part, type and difficulty."""
@@ -193,7 +205,7 @@ def load_draft(exam: Exam, user: Any, *, is_changed: bool = False) -> Draft:
         )
         for n, (slot, draw, pool) in enumerate(zip(exam.slots, draws, pools, strict=True), 1)
     ]
-    return Draft(exam=exam, schedule=schedule, rows=rows)
+    return Draft(exam=exam, schedule=schedule, rows=rows, user=user)
 
 
 def load_candidates(exam: Exam, schedule: QuizSchedule | None, user: Any) -> dict[str, Candidate]:

@@ -16,7 +16,7 @@ from academy.exams import balance, candidates, setting
 from academy.exams.candidates import Candidate
 from academy.exams.drafts import Draft, Row, load_draft
 from academy.exams.models import EXAMS_MAX, SLOTS_MAX, Exam, Part, Slot, generate_seed, make_slot
-from academy.quiz_management import arranging
+from academy.quiz_management import arranging, scheduling
 from academy.site.refusals import Refused
 from lessons.item_bank import effort
 from lessons.item_bank.selection import Criteria
@@ -91,8 +91,10 @@ def change_outline(exam: Exam, user: Any, *, title: str, minutes: int, parts: li
     with change_exam(exam, user) as draft:
         needs_draw = (minutes, parts) != (draft.limit_minutes, exam.parts)
         if draft.schedule and minutes != draft.limit_minutes:
-            draft.schedule.time_limit_s = 60 * minutes
-            draft.schedule.save(update_fields=["time_limit_s"])
+            column, rules = draft.schedule.column, {"time_limit_s": 60 * minutes}
+            scheduling.change(
+                draft.schedule, rules=rules, points=column.points, weight=column.weight
+            )
         exam.title, exam.minutes, exam.parts = title, minutes, parts
         if needs_draw:
             fill_slots(exam, user, draft.rows)

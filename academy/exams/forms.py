@@ -115,9 +115,9 @@ class SetForm(SittingForm):
         WEIGHT_MAX,
         "a weight",
         label="Weight",
-        initial=1,
-        help_text="A new category gets this weight in the total. Otherwise it is the exam's "
-        "weight beside the other columns.",
+        required=False,
+        help_text="Leave this empty to weigh it by its minutes, beside the other exams of its "
+        "category. A new category gets this weight in the total.",
     )
 
     def __init__(self, exam: Exam, data: Any) -> None:

@@ -20,16 +20,9 @@ from academy.planning import copies
 from academy.planning.models import Item
 from academy.quiz_management import exam_names, graded_items, scheduling
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.models.schedules import When
-from academy.quizzes.schedules import stand_ins
+from academy.quizzes.schedules import kept_questions
 from academy.site.refusals import Refused
 from lessons.models import Quiz
-
-RULES = {
-    "attempts_max": 1,
-    "feedback_when": When.CLOSED,
-    "key_when": When.CLOSED,
-}
 
 
 def lock_exam(exam: Exam) -> QuizSchedule | None:
@@ -50,7 +43,7 @@ def set_exam(
     *,
     rules: Mapping[str, Any],
     points: Decimal = graded_items.POINTS,
-    weight: Decimal = graded_items.WEIGHT,
+    weight: Decimal | None = None,
     category: Category | None = None,
 ) -> QuizSchedule:
     """`rules` are fields of the schedule. A category that is not saved yet is created, and then it
@@ -61,14 +54,17 @@ def set_exam(
     columns.check_title(exam.school_class, exam.title)
     if category and category.pk is None:
         categories.save_category(
-            category, name=category.name, weight=weight, drop_lowest=0, columns=()
+            category,
+            name=category.name,
+            weight=Decimal(1) if weight is None else weight,
+            drop_lowest=0,
+            columns=(),
         )
-        weight = graded_items.WEIGHT
+        weight = None
     schedule = scheduling.set_quiz(
         exam.school_class,
         store_quiz(load_draft(exam, user)),
         rules={
-            **RULES,
             "time_limit_s": 60 * exam.minutes,
             "instructions": exam.instructions,
             "shuffle": exam.shuffle,
@@ -78,7 +74,9 @@ def set_exam(
         points=points,
         weight=weight,
     )
-    columns.change_column(schedule.column, category=category)
+    schedule.column.category = category
+    weight = categories.choose_weight(schedule.column) if weight is None else weight
+    columns.change_column(schedule.column, category=category, weight=weight)
     exam.save()
     return schedule
 
@@ -113,7 +111,7 @@ def update_quiz(draft: Draft, schedule: QuizSchedule) -> None:
     schedule.kept_versions = {
         uid: version for uid, version in schedule.kept_versions.items() if uid in draft.questions
     }
-    schedule.fixed_keys = stand_ins.find_fixed_keys(schedule)
+    schedule.fixed_keys = kept_questions.find_fixed_keys(schedule)
     schedule.save(update_fields=["quiz", "kept_versions", "fixed_keys"])
     draft.prepare_runs()
     sizes = [str(before.size), str(quiz.size)]

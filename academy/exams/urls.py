@@ -1,6 +1,6 @@
 from django.urls import path
 
-from academy.exams import paper_views, puzzle_views, views
+from academy.exams import paper_views, puzzle_views, quiz_views, views
 
 app_name = "exams"
 EXAM = "<int:pk>/exams/<int:exam_id>"
@@ -8,6 +8,8 @@ EXAM = "<int:pk>/exams/<int:exam_id>"
 urlpatterns = [
     path("<int:pk>/exams/", views.list_exams, name="list"),
     path("<int:pk>/exams/new/", views.create_exam, name="new"),
+    path("<int:pk>/exams/from/<slug:name>/", quiz_views.examine_quiz, name="from_quiz"),
+    path("<int:pk>/exams/private/<slug:name>/", quiz_views.offer_publishing, name="publish_quiz"),
     path("<int:pk>/quizzes/<int:schedule>/exam/", views.find_exam, name="find"),
     path("<int:pk>/quizzes/<int:schedule>/print/", paper_views.print_quiz, name="print_quiz"),
     path("<int:pk>/quizzes/<int:schedule>/puzzles/", puzzle_views.check_puzzles, name="puzzles"),

@@ -19,7 +19,6 @@ from academy.exercises.submissions import submit
 from academy.exercises.views import editor_context
 from academy.exercises.workspaces import Workspace
 from academy.judging import requests
-from academy.quizzes.pages.assignments import PRACTICE
 from academy.site.refusals import Refused
 from academy.web.save_order import SaveOrder, read_order
 from labs.models import Run
@@ -88,7 +87,7 @@ def upload(request: HttpRequest, workspace: Workspace) -> HttpResponse:
         run(workspace, version, "")
     except Refused as refused:
         messages.error(request, str(refused))
-    return redirect(workspace.url if workspace.item else f"{workspace.url}?{PRACTICE}")
+    return redirect(workspace.url)
 
 
 def run(workspace: Workspace, version: Version, test: str) -> Submission:

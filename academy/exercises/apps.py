@@ -6,18 +6,20 @@ class ExercisesConfig(AppConfig):
 
     def ready(self) -> None:
         # These need the models. Importing `jobs` registers its kind of job.
-        from academy.exercises import jobs, submissions, tokens, uploads, workspaces  # noqa: F401
+        from academy.exercises import homework, jobs, submissions, tokens, uploads, workspaces  # noqa: F401
         from academy.exercises.progress import record_answers
         from academy.quizzes.attempts.endings import SENDERS
+        from academy.quizzes.homework.results import SOURCES, Source
         from academy.quizzes.marking.judges import JUDGES
-        from academy.quizzes.pages.assignments import PRACTICE_WORK
         from academy.quizzes.pages.uploaders import UPLOADERS
         from academy.quizzes.signals import reopened, result_out
 
         reopened.connect(workspaces.move_to_reopened)
         result_out.connect(record_answers)
         JUDGES["program"] = submissions.verdict_for_mark
-        PRACTICE_WORK["exercise"] = workspaces.find_practice
+        SOURCES["exercise"] = Source(
+            lambda quiz: homework.select_submissions(quiz).values("user"), homework.list_programs
+        )
         SENDERS.append(tokens.list_digests)
         UPLOADERS["exercises:hand_in"] = uploads.has_token
         UPLOADERS["exercises:upload"] = uploads.has_account

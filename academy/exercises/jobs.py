@@ -18,12 +18,14 @@ from academy.jobs.queue import Again, job_kind
 from academy.jobs.retry_policy import Failed
 from academy.judging.models import State
 from academy.judging.requests import lock_user
+from academy.quizzes.homework.jobs import resume_collecting
 from academy.quizzes.marking.jobs import resume_marking
 from academy.quizzes.models import AttemptItem
 from labs.exercises.rules import Undecided
 from labs.live import sandbox_workers
 from labs.sandbox import jail
 from labs.sandbox.student.programs import TransientFailure
+from lessons.content.route_lines import Line
 
 RETRYING = "The site could not finish the tests, so it will try again. This costs you nothing."
 GIVEN_UP = "The site could not finish the tests in several tries, so your code has no verdict."
@@ -85,3 +87,4 @@ def finish(submission: Submission, verdict: dict[str, Any]) -> None:
             resume_marking(asked["attempt"])
         elif asked is None or asked["task"]:
             progress.record(submission, verdict)
+            resume_collecting(submission.user_id, Line("exercise", submission.slug))

@@ -126,7 +126,7 @@ class Token(models.Model):
 
 
 class Achievement(models.Model):
-    """Progress on the track. It stays when the code gets worse, and no mark is made of it."""
+    """Progress on the track. It stays when the code gets worse."""
 
     class Kind(models.TextChoices):
         HOLDS = "holds"

@@ -10,6 +10,7 @@ from django.db import transaction
 from academy.exercises.models import Submission
 from academy.exercises.workspaces import Workspace
 from academy.judging import requests
+from academy.quizzes.homework.jobs import follow_work
 from academy.quizzes.marking import judges
 from academy.quizzes.models import AttemptItem
 from academy.site.refusals import Refused
@@ -17,6 +18,8 @@ from academy.site.seeds import derive_seed
 from labs.exercises.judge import SOURCE_SEEDS
 from labs.live import sandbox_workers
 from labs.runs import recordings
+from lessons.content.route_lines import Line
+from lessons.item_bank.task_quizzes import name_quiz
 from lessons.questions.model import Question
 
 MARK_SEEDS = range(SOURCE_SEEDS.stop, 2 * SOURCE_SEEDS.stop)
@@ -36,6 +39,8 @@ def submit(workspace: Workspace, kind: str, **fields: Any) -> Submission:
     recordings.make_room(user.pk)
     submission = Submission(**workspace.columns, kind=kind, **fields)
     requests.ask(submission)
+    if kind != Submission.Kind.ONCE:  # the job waits for the verdict
+        follow_work(user.pk, name_quiz(Line("exercise", submission.slug)))
     return submission
 
 
@@ -58,7 +63,10 @@ def verdict_for_mark(
 
 def derive_first_seed(item: AttemptItem) -> int:
     """A mark has seeds that nobody can practise on or guess. A regrade gets the same ones. They are
-    stored with the submission, because the judge's worker may not read their key.
+    stored with the submission, because the judge's worker may not read their key. Homework has
+    those that its student saw.
     """
+    if item.attempt.is_copy:
+        return 1
     secret = derive_seed("exercise seeds", f"{item.attempt_id} {item.slot}")
     return MARK_SEEDS[int.from_bytes(secret) % len(MARK_SEEDS)]

@@ -21,9 +21,8 @@ from academy.exercises.models import Submission
 from academy.exercises.workspaces import Workspace
 from academy.quizzes.attempts import challenges, endings
 from academy.quizzes.pages import assignments
-from academy.quizzes.schedules import disclosures
 from labs.exercises import program_files, registry, starters
-from labs.exercises.solutions import list_related, read_annotations, split_solution
+from labs.exercises.solutions import read_annotations, split_solution
 from labs.exercises.starter_folders import build_folder
 from labs.live import sandbox_workers
 from labs.pages.cards import Card, in_course_order
@@ -66,9 +65,6 @@ def card(standing: progress.ExerciseProgress) -> Card:
 def editor(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     if workspace.item and endings.finalize(workspace.item.attempt_id):
         return redirect("quizzes:attempt", workspace.item.attempt_id)
-    slug = workspace.exercise.slug
-    if not workspace.item and (graded := assignments.divert(request, "exercise", slug)):
-        return graded
     return render(request, "exercises/editor.html", editor_context(workspace))
 
 
@@ -109,7 +105,8 @@ def context(workspace: Workspace) -> dict[str, Any]:
 def result(request: HttpRequest, workspace: Workspace, id: uuid.UUID) -> HttpResponse:
     """The place in the queue, the progress or the verdict. It asks again while there is none."""
     page = context(workspace) | {"submission": get_object_or_404(workspace.submissions, pk=id)}
-    return render(request, "exercises/parts/result.html", page)
+    response = render(request, "exercises/parts/result.html", page)
+    return response if page["submission"].is_open else assignments.announce_result(response)
 
 
 @require_safe
@@ -149,7 +146,6 @@ def solution(request: HttpRequest, slug: str) -> HttpResponse:
     is_staff = may_read_solutions(request.user)
     if not is_staff and (refusal := solutions.explain_refusal(request.user, exercise)):
         raise PermissionDenied(refusal)
-    disclosures.record_reading(request.user, [f"exercise {name}" for name in list_related(slug)])
     page: dict[str, Any] = {
         "exercise": exercise,
         "is_staff": is_staff,

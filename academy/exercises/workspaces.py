@@ -11,12 +11,11 @@ from django.urls import reverse
 from academy.exercises.models import Submission, Version
 from academy.quizzes.models import AttemptItem
 from academy.quizzes.models.attempts import has_result_out
-from academy.quizzes.pages.assignments import Work
 from labs.exercises import registry
 from labs.exercises.definition import Exercise
 from labs.exercises.planted import Bug
 
-# Work on an exercise that a class's plan grades counts on the track too, unlike work in a quiz.
+# Work in the attempts of earlier assignments counts on the track too, unlike work in a quiz.
 ON_TRACK = Q(item=None) | Q(item__attempt__quiz__task__gt="")
 
 
@@ -79,12 +78,3 @@ def move_to_reopened(sender: Any, items: dict[int, int], **kwargs: Any) -> None:
     for was, now in items.items():
         Version.objects.filter(item=was).update(item=now)
         Submission.objects.filter(item=was).exclude(kind=Submission.Kind.MARK).update(item=now)
-
-
-def find_practice(user: Any, slug: str) -> Work | None:
-    """For `assignments.PRACTICE_WORK`."""
-    workspace = Workspace(user=user, exercise=registry.find(slug))
-    newest = Version.objects.filter(ON_TRACK, user=user, slug=slug).first() or workspace.step_before
-    if newest is None or newest.source in ("", workspace.exercise.starter.text):
-        return None
-    return Work(saved_at=newest.saved_at, answer={"source": newest.source})

@@ -7,31 +7,30 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable
 from decimal import Decimal
-from typing import NamedTuple
+from statistics import mean
+from typing import Any, NamedTuple
 
 from django.db import transaction
 
 from academy.classes import members
 from academy.classes.models import SchoolClass
-from academy.gradebook.models import Category, Column
+from academy.gradebook.models import WEIGHT_MAX, Category, Column
+from academy.quizzes.models import QuizSchedule
 from academy.site.refusals import Refused
-from lessons.models import Quiz
 
 CATEGORIES_MAX = 20  # of a class
+UNTIMED_MINUTES = 45  # the weight of an exam without a time limit
 
 
 class Kind(NamedTuple):
-    """A kind of work, with its default category and the names that instructors give to theirs."""
+    """A kind of work, with the names that instructors give to its category."""
 
-    name: str
-    weight: int
-    drop_lowest: int
     names: str  # a regular expression
 
 
-QUIZ = Kind("Quizzes", 20, 1, r"\b(quiz|check)")
-ASSIGNMENT = Kind("Assignments", 30, 0, r"\b(assignment|homework|coursework|exercise|lab|project)")
-EXAM = Kind("Exams", 50, 0, r"\b(exam(ination)?|midterm|test)s?\b|^finals?$")
+QUIZ = Kind(r"\b(quiz|check)")
+ASSIGNMENT = Kind(r"\b(assignment|homework|coursework|exercise|lab|project)")
+EXAM = Kind(r"\b(exam(ination)?|midterm|test)s?\b|^finals?$")
 
 
 @transaction.atomic
@@ -79,31 +78,51 @@ def adopt_best_drops(school_class: SchoolClass) -> None:
 
 
 @transaction.atomic
-def add_defaults(school_class: SchoolClass) -> None:
-    """Gives a class one category for each kind of work, unless it has categories, weights or grades
+def add_defaults(school_class: SchoolClass, **signal: Any) -> None:
+    """Gives a class the categories Homework and Exams, unless it has categories, weights or grades
     of its own. Raises Refused.
     """
     school_class = members.lock_open(school_class.pk)
     own = (school_class.categories, school_class.gradebook_events)
     if any(rows.exists() for rows in own) or school_class.columns.exclude(weight=1).exists():
         return
-    by_kind = {
-        kind: school_class.categories.create(
-            name=kind.name, weight=kind.weight, drop_lowest=kind.drop_lowest
-        )
-        for kind in (QUIZ, ASSIGNMENT, EXAM)
-    }
+    homework = school_class.categories.create(name="Homework", weight=30, drop_lowest=1)
+    exams = school_class.categories.create(name="Exams", weight=70)
     for column in school_class.columns.select_related("schedule__quiz"):
-        column.category = by_kind[classify_column(column)]
-        column.save(update_fields=["category"])
+        column.category = exams if classify_column(column) == EXAM else homework
+        column.weight = choose_weight(column)
+        column.save(update_fields=["category", "weight"])
 
 
-def classify_quiz(quiz: Quiz) -> Kind:
-    return ASSIGNMENT if quiz.task else EXAM if quiz.is_exam else QUIZ
+def count_minutes(schedule: QuizSchedule) -> Decimal:
+    return min(Decimal((schedule.time_limit_s or 0) // 60 or UNTIMED_MINUTES), WEIGHT_MAX)
+
+
+def is_weighed_by_minutes(column: Column) -> bool:
+    schedule = column.schedule
+    return bool(schedule and not schedule.is_homework and column.weight == count_minutes(schedule))
+
+
+def choose_weight(column: Column) -> Decimal:
+    """An exam weighs its minutes, unless its category weighs the others in another way. Then, like
+    any other column of a category, it gets their mean.
+    """
+    if column.category is None:
+        return Decimal(1)
+    alike = column.category.columns.filter(removed_at=None, weight__gt=0).exclude(pk=column.pk)
+    others = list(alike.select_related("schedule"))
+    is_by_minutes = not others or any(map(is_weighed_by_minutes, others))
+    if column.schedule and not column.schedule.is_homework and is_by_minutes:
+        return count_minutes(column.schedule)
+    return round(mean(other.weight for other in others), 2) if others else Decimal(1)
+
+
+def classify_schedule(schedule: QuizSchedule) -> Kind:
+    return EXAM if not schedule.is_homework else ASSIGNMENT if schedule.quiz.task else QUIZ
 
 
 def classify_column(column: Column) -> Kind:
-    return classify_quiz(column.schedule.quiz) if column.schedule else classify_title(column.title)
+    return classify_schedule(column.schedule) if column.schedule else classify_title(column.title)
 
 
 def classify_title(title: str) -> Kind:

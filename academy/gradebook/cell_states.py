@@ -22,7 +22,7 @@ from academy.classes.models import SchoolClass
 from academy.gradebook import cell_values, missing_work, paper_marks, standings
 from academy.gradebook.cell_values import BY_HAND, EMPTY, MISSING, UNDECIDED, Cell
 from academy.gradebook.models import Column, KeptGrades
-from academy.gradebook.standings import ClassStandings, Outcome
+from academy.gradebook.standings import ClassStandings, Status
 from academy.quizzes.models import Mode, QuizSchedule, State
 from academy.quizzes.schedules import policy
 
@@ -212,7 +212,7 @@ class CellStates:
             return
         for column, schedule in self.list_assessments(Mode.PAPER):
             for user in self.list_empty(column):
-                if self.standings.summarise(schedule, user).outcome is Outcome.UNMARKED:
+                if self.standings.summarise(schedule, user).status is Status.UNMARKED:
                     yield user, column.pk
 
     def find_empty_cells(self, columns: Sequence[Column]) -> Iterator[Finding]:

@@ -89,7 +89,7 @@ def add_schedule(schedule: QuizSchedule, title: str = "") -> Column:
         school_class = members.lock(schedule.school_class_id)
         check_room(school_class)
         order = school_class.columns.count()
-        kind = categories.classify_quiz(schedule.quiz)
+        kind = categories.classify_schedule(schedule)
         return Column.objects.create(
             school_class=school_class,
             schedule=schedule,
@@ -285,7 +285,12 @@ def compute_grade(
         return None, why
     if rules.curve:
         why["curve"] = str(rules.curve)
-    fraction = aggregate_scores(rules.aggregate, [Decimal(line["counts"]) for line in lines])
+    # Homework keeps what its attempts gave before an upgrade as the best result so far.
+    copies = {str(attempt.pk) for attempt in attempts if attempt.is_copy}
+    shares = [Decimal(line["counts"]) for line in lines if line["id"] in copies]
+    if begun := [Decimal(line["counts"]) for line in lines if line["id"] not in copies]:
+        shares.append(aggregate_scores(rules.aggregate, begun))
+    fraction = max(shares)
     return (fraction * column.points).quantize(STORED_PRECISION, ROUND_HALF_EVEN), why
 
 

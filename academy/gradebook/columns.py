@@ -15,7 +15,7 @@ from django.db import transaction
 from academy.audit.models import record
 from academy.classes import members
 from academy.classes.models import SchoolClass
-from academy.gradebook import cell_values
+from academy.gradebook import categories, cell_values
 from academy.gradebook.models import Category, Column
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
@@ -29,7 +29,7 @@ def add_column(
     *,
     title: str,
     points: Decimal,
-    weight: Decimal,
+    weight: Decimal | None,
     hidden_from_students: bool = False,
     category: Category | None = None,
 ) -> Column:
@@ -37,6 +37,8 @@ def add_column(
     locked_class = members.lock_open(school_class.pk)
     cell_values.check_room(locked_class)
     check_title(locked_class, title)
+    if weight is None:
+        weight = categories.choose_weight(Column(category=category))
     return Column.objects.create(
         school_class=locked_class,
         title=title,

@@ -43,13 +43,13 @@ class Exposures:
 
     def may_concern(self, attempt: Submitted) -> bool:
         """Whether its times leave room for an exposure, so that `check` must read its answers."""
-        if self._is_intended and attempt.first_submitted_at is None:
+        if self.schedule.is_homework or (self._is_intended and not attempt.first_submitted_at):
             return False
         return (attempt.submitted_at or self.now) > (self._first_shown_at or self.now)
 
     def find(self, user: int, at: datetime, *, is_reopening: bool) -> Exposure | None:
         """For an answer that is given at this moment."""
-        if self._is_intended and not is_reopening:
+        if self.schedule.is_homework or (self._is_intended and not is_reopening):
             return None
         if (own := self._shown_at.get(user)) and own < at:
             return Exposure(own, is_direct=True)

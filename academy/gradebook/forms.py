@@ -84,7 +84,7 @@ class ColumnForm(forms.Form):
         school_class: SchoolClass | None = None,
         **kwargs: Any,
     ) -> None:
-        initial: dict[str, Any] = {"points": Decimal(100), "weight": Decimal(1)}
+        initial: dict[str, Any] = {"points": Decimal(100)}
         if column is not None:
             initial = {
                 name: getattr(column, name)
@@ -92,6 +92,9 @@ class ColumnForm(forms.Form):
             }
             initial["category"], school_class = column.category_id or "", column.school_class
         super().__init__(*args, **{"initial": initial, **kwargs})
+        if column is None:
+            self.fields["weight"].required = False
+            self.fields["weight"].help_text += " Leave this empty to weigh it like the others."
         if school_class is not None and school_class.categories.exists():
             self.school_class = school_class
             choices = [

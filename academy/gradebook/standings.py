@@ -15,7 +15,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from enum import Enum, auto
+from enum import StrEnum
 from functools import cache, partial
 from operator import attrgetter
 from typing import Any, NamedTuple
@@ -56,24 +56,18 @@ read_rules = attrgetter(
 )
 
 
-class Stage(Enum):
-    EXPECTED = auto()  # for a first sitting or a make-up
-    WRITING = auto()
-    FINISHED = auto()
-    ABSENT = auto()  # it closed for them, and they have no result
-    EXCUSED = auto()
+class Status(StrEnum):
+    """Where a student stands in a piece of work, on every page. It never depends on a mark."""
 
-
-class Outcome(Enum):
-    """The status of a student's graded work. It never depends on the value of a mark."""
-
-    OPEN = auto()
-    OVERDUE = auto()  # it can still be submitted
-    MISSED = auto()
-    JOINED_LATE = auto()  # it closed before they joined, and does not count against them
-    UNMARKED = auto()  # a paper whose total may be yet to be entered
-    DONE = auto()
-    EXCUSED = auto()
+    OPEN = "open"  # for a first sitting or a make-up
+    WRITING = "writing"  # only a `Standing` tells this from open
+    OVERDUE = "overdue"  # it can still be submitted
+    DONE = "done"
+    MISSED = "missed"  # it closed for them, and they have no result
+    JOINED_LATE = "joined-late"  # it closed before they joined, and does not count against them
+    UNMARKED = "unmarked"  # a paper whose total may be yet to be entered
+    EXCUSED = "excused"
+    OPTIONAL = "optional"  # only work without a grade
 
 
 @dataclass(slots=True)
@@ -85,6 +79,7 @@ class AttemptRow:
     grading_error: str
     continues_id: UUID | None
     first_submitted_at: datetime | None
+    is_partial: bool
 
     @property
     def is_used_up(self) -> bool:
@@ -179,15 +174,15 @@ class Standing(Sitting):
     # --- The sitting ---
 
     @property
-    def stage(self) -> Stage:
+    def status(self) -> Status:
         """A mark by hand ends no sitting, because it is often a 0 that waits for a make-up."""
         if self.is_writing:
-            return Stage.WRITING
+            return Status.WRITING
         if self.is_excused and not self.may_still_sit:
-            return Stage.EXCUSED
+            return Status.EXCUSED
         if self.may_still_sit and (self.make_up_at or not self.finished_at):
-            return Stage.EXPECTED
-        return Stage.FINISHED if self.finished_at or self.decision else Stage.ABSENT
+            return Status.OPEN
+        return Status.DONE if self.finished_at or self.decision else Status.MISSED
 
     @cached_property
     def included(self) -> list[Attempt]:
@@ -398,8 +393,15 @@ class Summary(Sitting):
     @property
     def is_done(self) -> bool:
         """Submitted or marked. A make-up takes that back, as does an extension after a mark by
-        hand, which is often a 0 for work that never came.
+        hand, which is often a 0 for work that never came. Homework in which there is more to earn
+        stays open until it is due.
         """
+        if (
+            self.attempts
+            and self.attempts[-1].is_partial
+            and self.at < (self.rules.due_at or self.at)
+        ):
+            return False
         if self.finished_at:
             return not self.make_up_at
         if self.decision is None or self.is_excused:
@@ -407,20 +409,20 @@ class Summary(Sitting):
         return not (self.is_writing or self.make_up_at or (self.is_invited and self.may_still_sit))
 
     @property
-    def outcome(self) -> Outcome:
+    def status(self) -> Status:
         if self.is_excused:
-            return Outcome.EXCUSED
+            return Status.EXCUSED
         if self.is_done:
-            return Outcome.DONE
+            return Status.DONE
         deadline = self.rules.due_at or self.rules.closes_at
         if deadline is None or self.at < deadline or self.is_reopened:
-            return Outcome.OPEN
+            return Status.OPEN
         if self.schedule.mode == Mode.PAPER:
             if not self.source.has_released_marks(self.schedule, since=deadline):
-                return Outcome.UNMARKED
+                return Status.UNMARKED
         elif self.is_writing or self.rules.goes_on(self.at):
-            return Outcome.OVERDUE
-        return Outcome.JOINED_LATE if self.is_late_start else Outcome.MISSED
+            return Status.OVERDUE
+        return Status.JOINED_LATE if self.is_late_start else Status.MISSED
 
     @property
     def is_late_start(self) -> bool:
@@ -541,9 +543,16 @@ def _map_class_attempts(school_class: int, users: str) -> dict[tuple[int, int], 
 
 @compile_once
 def _list_class_attempts(school_class: int, users: str) -> QuerySet[Any]:
-    attempts = Attempt.objects.filter(match_users(users), school_class=school_class).order_by()
-    return attempts.values_list(
-        "quiz", "user", "state", "submitted_at", "grading_error", "continues", "first_submitted_at"
+    attempts = Attempt.objects.filter(match_users(users), school_class=school_class)
+    return attempts.order_by("number").values_list(
+        "quiz",
+        "user",
+        "state",
+        "submitted_at",
+        "grading_error",
+        "continues",
+        "first_submitted_at",
+        "is_partial",
     )
 
 
@@ -619,7 +628,7 @@ def find_unmarked_papers(
         (schedule.pk, user)
         for schedule in ([] if school_class.archived else papers)
         for user in users
-        if source.summarise(schedule, user).outcome is Outcome.UNMARKED
+        if source.summarise(schedule, user).status is Status.UNMARKED
     }
 
 

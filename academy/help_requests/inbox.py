@@ -14,7 +14,7 @@ from academy.gradebook.section_filter import ALL, EVERYBODY, MINE, SectionFilter
 from academy.help_requests.models import HelpRequest
 from academy.quizzes.models import AttemptItem, State
 from academy.quizzes.pages import presentation
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import find_hidden
 from lessons.item_bank import question_store
 
 URGENT = Q(item__attempt__state=State.IN_PROGRESS, item__attempt__school_class__isnull=False)
@@ -71,7 +71,7 @@ def build_row(asked: HelpRequest, reader: Any) -> presentation.Row | None:
     """
     version = asked.question_version
     if version is None or (
-        not asked.graded_attempt and Viewer(reader).find_hidden(Use.PAGE, [version.question.uid])
+        not asked.graded_attempt and find_hidden(reader, [version.question.uid])
     ):
         return None
     item = asked.item or AttemptItem(slot=1)

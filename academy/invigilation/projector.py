@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods
 
 from academy.audit.models import record
 from academy.classes.gates import require_instructor_of_open_class, require_staff
-from academy.gradebook.standings import Stage
+from academy.gradebook.standings import Status
 from academy.invigilation import seats
 from academy.invigilation.seats import Seat
 from academy.quiz_management.views import schedule_of
@@ -52,7 +52,7 @@ class Sitting:
 def list_sittings(schedule: QuizSchedule) -> list[Sitting]:
     grouped = defaultdict(list)
     for seat in seats.load_seats(schedule, seats.select_students(schedule)):
-        if seat.stage is not Stage.EXCUSED:
+        if seat.status is not Status.EXCUSED:
             grouped[seat.rules.opens_at].append(seat)
     sittings = [
         Sitting(codes.name_sitting(schedule, opens_at), opens_at, members)
@@ -68,7 +68,7 @@ def is_code_spent(schedule: QuizSchedule, room: list[Seat]) -> bool:
     used_at = max((event.at for event in uses if event), default=None)
     if used_at is None or (schedule.code_replaced_at and used_at < schedule.code_replaced_at):
         return False
-    is_awaited = any(seat.stage is Stage.EXPECTED and seat.rules.is_open(seat.at) for seat in room)
+    is_awaited = any(seat.status is Status.OPEN and seat.rules.is_open(seat.at) for seat in room)
     return not is_awaited or writing[0].at - used_at >= LULL
 
 

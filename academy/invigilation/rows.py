@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from academy.classes.access import Access
 from academy.formats.plurals import counted
 from academy.gradebook import cautions
-from academy.gradebook.standings import Stage
+from academy.gradebook.standings import Status
 from academy.invigilation import student_actions
 from academy.invigilation.seats import MINUTE, Kind, Seat
 from academy.quizzes.models import Mode
@@ -78,14 +78,14 @@ def build_row(seat: Seat, may: Access) -> Row:
 
 
 def describe_state(seat: Seat) -> tuple[str, str]:
-    match seat.stage:
-        case Stage.WRITING:
+    match seat.status:
+        case Status.WRITING:
             return WRITING, "Needs the new code" if seat.awaits_device else "Writing"
-        case Stage.EXCUSED:
+        case Status.EXCUSED:
             return EXCUSED, "Excused"
-        case Stage.FINISHED if seat.finished_at:
+        case Status.DONE if seat.finished_at:
             return SUBMITTED, describe_ending(seat)
-        case Stage.FINISHED if seat.schedule.mode != Mode.PAPER:
+        case Status.DONE if seat.schedule.mode != Mode.PAPER:
             return WAITING, "No attempt"
         case _:
             return WAITING, describe_wait(seat)
@@ -109,7 +109,7 @@ def describe_wait(seat: Seat) -> str:
         return "On paper"
     if opens_at and seat.at < opens_at:
         return f"Opens {format_when(opens_at, seat)}"
-    return "Missed" if seat.stage is Stage.ABSENT else "Not begun"
+    return "Missed" if seat.status is Status.MISSED else "Not begun"
 
 
 def list_needs(seat: Seat) -> Iterator[Need]:
@@ -127,7 +127,7 @@ def list_needs(seat: Seat) -> Iterator[Need]:
         answers = counted(len(seat.displaced), "answer")
         yield Need(3, f"{answers} from another device", "review", "Review")
     if is_absent(seat):
-        text = "Missed" if seat.stage is Stage.ABSENT else "Not begun"
+        text = "Missed" if seat.status is Status.MISSED else "Not begun"
         yield Need(4, text, "make_up", "Set a make-up")
     if seat.has_hidden_work:
         remedy = ("unexcuse", "Count it again") if seat.is_excused else ("lift", "Lift the mark")
@@ -135,11 +135,11 @@ def list_needs(seat: Seat) -> Iterator[Need]:
 
 
 def is_absent(seat: Seat) -> bool:
-    is_missing = seat.stage in (Stage.EXPECTED, Stage.ABSENT) and seat.attempt is None
+    is_missing = seat.status in (Status.OPEN, Status.MISSED) and seat.attempt is None
     if not is_missing or seat.schedule.mode == Mode.PAPER:
         return False
     is_in_room = seat.schedule.mode == Mode.ROOM
-    if seat.stage is Stage.ABSENT:
+    if seat.status is Status.MISSED:
         return is_in_room or seat.schedule.quiz.is_exam
     is_late = seat.at - (seat.rules.opens_at or seat.at) > LATE
     return is_in_room and is_late and not seat.is_admitted
@@ -148,7 +148,7 @@ def is_absent(seat: Seat) -> bool:
 def list_notes(seat: Seat) -> Iterator[str]:
     if seat.refusal:
         yield describe_refusal(seat)
-    if seat.decision and seat.stage is not Stage.EXCUSED:
+    if seat.decision and seat.status is not Status.EXCUSED:
         yield "Excused" if seat.is_excused else cautions.name_decision(seat.decision)
     if seat.list_exposed_attempts():
         yield "Answered after the solutions were shown"

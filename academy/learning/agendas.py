@@ -18,7 +18,7 @@ from django.urls import reverse
 
 from academy.classes.access import is_somebody
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.gradebook.standings import Outcome, Summary
+from academy.gradebook.standings import Status, Summary
 from academy.learning import plan_route
 from academy.learning.paths import Path
 from academy.planning import terms
@@ -65,8 +65,8 @@ class Assignment:
         return self.agenda.path.find_standing(schedule) if schedule else None
 
     @cached_property
-    def outcome(self) -> Outcome | None:
-        return self.standing.outcome if self.standing else None
+    def status(self) -> Status | None:
+        return self.standing.status if self.standing else None
 
     @cached_property
     def is_done(self) -> bool:
@@ -80,15 +80,15 @@ class Assignment:
 
     @property
     def is_missed(self) -> bool:
-        return self.outcome is Outcome.MISSED
+        return self.status is Status.MISSED
 
     @property
     def closed_before_joining(self) -> bool:
-        return self.outcome is Outcome.JOINED_LATE
+        return self.status is Status.JOINED_LATE
 
     @property
     def is_unmarked(self) -> bool:
-        return self.outcome is Outcome.UNMARKED
+        return self.status is Status.UNMARKED
 
     @property
     def is_excused(self) -> bool:
@@ -106,7 +106,7 @@ class Assignment:
         if self.agenda.is_over:
             return False
         if self.standing:
-            return self.outcome in (Outcome.OVERDUE, Outcome.MISSED)
+            return self.status in (Status.OVERDUE, Status.MISSED)
         is_late = self.deadline is not None and self.deadline < self.agenda.path.now
         return is_late and self.is_expected and not self.is_done
 
@@ -171,7 +171,7 @@ def list_graded_next(agendas: Iterable[Agenda]) -> list[Assignment]:
         for agenda in agendas
         for work in agenda.assignments
         if work.entry.schedule and work.deadline and not agenda.school_class.archived
-        if work.is_running or work.outcome in (Outcome.OPEN, Outcome.OVERDUE)
+        if work.is_running or work.status in (Status.OPEN, Status.OVERDUE)
     ]
     waiting.sort(key=lambda work: (not work.is_running, work.is_overdue, work.deadline))
     exams = (work for work in waiting if work.entry.schedule and work.entry.schedule.quiz.is_exam)

@@ -5,7 +5,7 @@ A quiz is done once it is submitted, whatever the mark, because review brings wr
 
 Next on a step leads to the following step, done or not, so that the same button always goes to the
 same place. Continue has no step to start from, so `Path.next` looks at what has been done.
-Both pass over a quiz that is under embargo, and over graded work that is not open.
+Both pass over a private quiz, and over graded work that is not open.
 
 The plan of a student's class is their route, unless they chose another while they had that plan.
 
@@ -44,7 +44,6 @@ from academy.planning.terms import Entry, Term, has_weekly_work, list_enrolments
 from academy.quizzes.models.schedules import QuizSchedule
 from academy.quizzes.pages import available_quizzes
 from academy.quizzes.schedules import policy
-from academy.quizzes.schedules.visibility import Viewer
 from labs.places import Place
 from labs.queries import compile_once, take_first
 from lessons.access import readers
@@ -304,13 +303,9 @@ class Path:
 
     # --- what comes next ---
 
-    @cached_property
-    def viewer(self) -> Viewer:
-        return Viewer(self.user, self.now)
-
     def may_practise(self, name: str) -> bool:
         if name not in self.practice:
-            found = available_quizzes.open_quizzes(self.viewer, name)
+            found = available_quizzes.open_quizzes(self.user, name)
             self.practice[name] = bool(found)
         return self.practice[name]
 

@@ -23,7 +23,6 @@ from academy.learning.summaries import Summary
 from academy.oncall.models import OWN, Shift
 from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
 from academy.studio import board
-from academy.studio.briefs import why_private
 from academy.studio.chapters.shops import Shop, index_by_slug, is_chapter, make_shop
 from academy.studio.diagrams import lay_out
 from academy.studio.models import FirstPass
@@ -140,15 +139,13 @@ class Progress:
         user = self.path.user.pk
         passed = self.path.completion.briefs[user]
         slugs = [brief.slug for brief in list_chapters() if brief.slug in passed]
-        return make_shop(index_by_slug(_list_passes(user, slugs[-1]) if slugs else ()), {}, set())
+        return make_shop(index_by_slug(_list_passes(user, slugs[-1]) if slugs else ()), {})
 
     @cached_property
     def shop_board(self) -> dict[str, Any] | None:
-        """Of the student's own design that passed last, unless its chapter is being graded."""
+        """Of the student's own design that passed last."""
         newest = self.shop.newest
         if newest is None or newest.passed is None:
-            return None
-        if why_private(self.path.user, newest.brief.slug):
             return None
         return board.calm(board.sketch("Your shop", newest.passed.drawing, newest.brief))
 

@@ -22,8 +22,7 @@ from academy.quizzes.marking import mastery
 from academy.quizzes.models import Attempt, AttemptItem, State
 from academy.quizzes.pages import presentation
 from academy.quizzes.pages.presentation import Row
-from academy.quizzes.schedules import policy
-from academy.quizzes.schedules.visibility import Viewer
+from academy.quizzes.schedules import policy, visibility
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
 from lessons.access.snapshots import read_once, use_snapshot
@@ -126,7 +125,7 @@ def list_reviewable(user: Any) -> list[PublicQuestion]:
     """The questions that a review may ask now."""
     quick = set(filter(registry.is_quick, registry.types()))
     public = [question for question in selection.list_public(user) if question.type in quick]
-    return Viewer(user).list_reviewable(public)
+    return visibility.list_reviewable(user, public)
 
 
 def keep_reviewable(user: Any, uids: Iterable[str]) -> list[str]:

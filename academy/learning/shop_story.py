@@ -1,7 +1,4 @@
-"""The story of the student's shop, as the home page, the lessons and Your progress tell it.
-
-It names chapters and never shows a design, so it needs no check for what is withheld.
-"""
+"""The story of the student's shop, as the home page, the lessons and Your progress tell it."""
 
 from __future__ import annotations
 

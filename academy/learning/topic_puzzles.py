@@ -9,7 +9,7 @@ from typing import Any
 from django.urls import reverse
 
 from academy.quizzes.inline.questions import list_pools
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import find_hidden
 from lessons.concepts.topic_contents import TopicContents
 from lessons.content.quiz_display import Display
 from lessons.course import embeds
@@ -25,14 +25,14 @@ class Puzzle:
     lesson: str  # the number under which readers find it
 
 
-def list_puzzles(contents: TopicContents, viewer: Viewer) -> list[Puzzle]:
+def list_puzzles(contents: TopicContents, user: Any) -> list[Puzzle]:
     """Each leads to its place in a page, or else to a quiz that asks it."""
     uids = {row.uid for row in contents.own_questions if registry.type_of(row.type).is_puzzle}
-    uids -= viewer.find_hidden(Use.PAGE, uids)
+    uids -= find_hidden(user, uids)
     if not uids:
         return []
     specs = dict(Question.objects.filter(uid__in=uids).values_list("uid", "current__spec"))
-    quizzes = [quiz for quiz in question_store.list_quizzes(viewer.user) if not quiz.is_exam]
+    quizzes = [quiz for quiz in question_store.list_quizzes(user) if not quiz.is_exam]
     found: dict[str, Puzzle] = {}
     for quiz in sorted(quizzes, key=lambda quiz: quiz.display != Display.INLINE):
         for slot, pool in enumerate(list_pools(quiz), 1):

@@ -43,7 +43,7 @@ def show_topic(request: HttpRequest, slug: str) -> HttpResponse:
         "concepts": [(taught, mastery.get(taught.concept.slug)) for taught in contents.concepts],
         "readings": [(reading, path.is_done(reading.step)) for reading in contents.readings],
         "minutes": sum(reading.step.minutes for reading in contents.readings),
-        "puzzles": list_puzzles(contents, path.viewer),
+        "puzzles": list_puzzles(contents, path.user),
         "running": topic_reviews.find_running(request.user, contents.topic),
         "review_size": len(topic_reviews.draw_questions(contents, path.results)),
     }

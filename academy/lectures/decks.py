@@ -1,7 +1,7 @@
 """The deck of a lesson's page, and the way from one slide to the next.
 
 No deck is stored. Each request builds it from what the class may read at that moment, so a page
-that is withdrawn, or a question that comes under embargo, also leaves a lecture that has begun.
+that is withdrawn, or a question that becomes private, also leaves a lecture that has begun.
 """
 
 from collections.abc import Sequence
@@ -12,7 +12,6 @@ from academy.lectures.slides import Pool, Slide, make_slides
 from academy.planning.class_reader import ClassReader
 from academy.planning.terms import load_term
 from academy.quizzes.inline import questions
-from academy.quizzes.schedules.visibility import Use, Viewer
 from lessons.access import readers
 from lessons.content import layout
 from lessons.content.blocks import QuizBlock
@@ -93,10 +92,9 @@ def load_pools(reader: ClassReader, parts: Sequence[layout.Part]) -> dict[str, l
     names = [block.name for block in blocks if block.display != Display.NONE and not block.exam]
     quizzes = questions.list_quizzes(names)
     versions = questions.load_readable(reader, {uid for quiz in quizzes for uid in quiz.uids})
-    allowed = versions.keys() - Viewer().find_hidden(Use.PUBLIC)
     return {
         quiz.name: [
-            tuple(versions[uid] for uid in pool if uid in allowed)
+            tuple(versions[uid] for uid in pool if uid in versions)
             for pool in questions.list_pools(quiz)
         ]
         for quiz in quizzes

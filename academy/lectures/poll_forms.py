@@ -1,12 +1,13 @@
 """Chooses the question of a poll, by its id or by a draw."""
 
+from itertools import filterfalse
 from typing import Any
 
 from django import forms
 from django.db.models import Q
 
 from academy.question_bank import filters
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import is_kept_for_exam
 from lessons.item_bank import selection
 from lessons.models import Question
 from lessons.questions import registry
@@ -35,7 +36,8 @@ class PollForm(filters.CriteriaForm):
         if uid := self.cleaned_data["uid"]:
             allowed = Q(uid=uid) & (allowed | Q(owner=presenter, is_withdrawn=False))
         questions = Question.objects.filter(allowed, type__in=list(dict(list_quick_types())))
-        questions = questions.exclude(uid__in=Viewer().find_hidden(Use.PUBLIC))
-        if drawn := list(self.apply_criteria(questions).order_by("?")[:2]):
+        if drawn := list(
+            filterfalse(is_kept_for_exam, self.apply_criteria(questions).order_by("?")[:2])
+        ):
             return min(drawn, key=lambda question: question.current_id == last_version_id)
         raise forms.ValidationError(REFUSED if uid else NONE_FITS)

@@ -14,7 +14,7 @@ from academy.planning.class_reader import ClassReader
 from academy.question_bank import tryouts
 from academy.question_bank.tryouts import Tryout
 from academy.quizzes.inline.questions import load_readable
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import is_kept_for_exam
 from labs.engine.errors import LabError
 from lessons.models import QuestionVersion
 from lessons.questions import registry
@@ -95,13 +95,13 @@ def name_next_move(poll: Poll, votes: int) -> str:
 def open_poll(
     poll: Poll, school_class: SchoolClass
 ) -> tuple[Tryout, QuestionVersion | None] | None:
-    """None if the question has come under embargo since it was asked, or its page has closed."""
+    """None if the question has gone into an exam since it was asked, or its page has closed."""
     if ballot := poll.ballot:
         is_open = not ballot.page or decks.find_page(ClassReader(school_class), ballot.page)
         return (convert_ballot(ballot), None) if is_open else None
     versions = QuestionVersion.objects.filter(pk=poll.version_id or 0)
-    versions = versions.exclude(question__uid__in=Viewer().find_hidden(Use.PUBLIC))
-    if (version := versions.select_related("question__lesson").first()) is None:
+    version = versions.select_related("question__lesson").first()
+    if version is None or is_kept_for_exam(version.question):
         return None
     is_held = version.question.lesson and version.question.lesson.is_held
     if is_held and not load_readable(ClassReader(school_class), [version.question.uid]):

@@ -26,7 +26,7 @@ from labs import runs
 from labs.models import Run
 from labs.places import Kind
 from labs.runs import copies, recordings
-from labs.runs.rights import why_embargoed
+from labs.runs.rights import why_no_sharing
 from lessons.content.blocks import LabBlock
 from lessons.content.lab_references import values_of
 
@@ -66,7 +66,7 @@ def begin(user: Any, school_class: SchoolClass, what: Choice) -> Lecture:
     lock_lecture(school_class)
     lecture = Lecture(school_class=school_class)
     if isinstance(what, Run):
-        if why := why_embargoed(what):
+        if why := why_no_sharing(what):
             raise runs.RunRequestRefused("denied", why)
         lecture.run = copies.copy(user, what)
         lecture.run.place, lecture.run.parent = lecture.place, None

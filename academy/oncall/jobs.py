@@ -16,11 +16,14 @@ from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.oncall.models import Shift
 from academy.quizzes.attempts.endings import ask_for_marks
+from academy.quizzes.homework.jobs import follow_work
 from labs.catalog.studio.design import read
 from labs.engine.errors import ParameterError
 from labs.studio.incidents import judge, own_shop, telemetry
 from labs.studio.incidents.actions import write_script
 from labs.studio.incidents.files import Plan, ShopNight
+from lessons.content.route_lines import Line
+from lessons.item_bank.task_quizzes import name_quiz
 
 TURN_S = 1.0  # after so long, the judge lets other jobs run
 FAILED = "The night could not be simulated."
@@ -107,3 +110,5 @@ def finish(shift: Shift, **result: Any) -> None:
         moved.send(Shift, shift=shift.pk)
         if attempt := Shift.objects.get(pk=shift.pk).attempt_id:
             ask_for_marks([attempt])
+        else:
+            follow_work(shift.user_id, name_quiz(Line("incident", shift.slug)))

@@ -22,9 +22,7 @@ from academy.accounts.guests import ensure_user
 from academy.classes.access import access, is_somebody
 from academy.oncall import console, forms, pages, shifts
 from academy.oncall.models import HANDLED, OWN, SOLVED, Night, Shift
-from academy.oncall.nights.histories import check_not_withheld
 from academy.quizzes.models import Attempt, AttemptItem, State
-from academy.quizzes.pages import assignments
 from academy.quizzes.pages.lost_session import LoginNeeded
 from academy.quizzes.schedules import visibility
 from academy.site.refusals import Refused
@@ -44,8 +42,8 @@ LISTED_MAX = 10  # of a student's nights with one incident
 def check_attempt(user: Any, attempt: Attempt, or_staff: bool) -> None:
     """The staff of its class can look at an attempt that is over."""
     if attempt.user_id == user.pk:
-        if (embargo := visibility.embargo_of(attempt)) and embargo.hides:
-            raise Http404(str(embargo))
+        if why := visibility.why_closed(attempt, is_saving=True):
+            raise Http404(why)
         return
     if not is_somebody(user):
         raise LoginNeeded(attempt.pk)
@@ -60,8 +58,6 @@ def find_shift(user: Any, id: uuid.UUID, pk: uuid.UUID | None, or_staff: bool = 
         check_attempt(user, shift.attempt, or_staff)
     elif shift.user_id != user.pk:
         raise Http404(NOT_YOURS)
-    elif shift.is_at_shop:
-        check_not_withheld(user, Night.objects.get(shift=shift))
     return shift
 
 
@@ -98,8 +94,6 @@ def find_incident(slug: str) -> files.Incident:
 @never_cache
 def show_incident(request: HttpRequest, slug: str) -> HttpResponse:
     incident = find_incident(slug)
-    if graded := assignments.divert(request, "incident", slug):
-        return graded
     own = Shift.objects.filter(OWN, user=request.user.pk, slug=slug)
     nights = own.only("attempt", "created_at", "post_mortem", "verdict")[:LISTED_MAX]
     page = {"slug": slug, "title": incident.title, "summary": incident.summary, "nights": nights}

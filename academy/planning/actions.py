@@ -12,15 +12,13 @@ from academy.formats.plurals import counted
 from academy.planning import editing, removals, weeks
 from academy.planning.plan_forms import FirstDayForm
 from academy.planning.postponing import Postponement
-from academy.planning.terms import STATUSES, Entry, make_key
-from academy.quiz_management.public_solutions import describe_public_solutions
+from academy.planning.terms import GRADED, STATUSES, Entry, make_key
 from academy.quizzes.schedules.rule_warnings import describe_twins
 from academy.site.refusals import Refused
 from academy.tables.notes import listed
 from academy.web.parameters import to_non_negative_int
-from lessons.item_bank.task_quizzes import DEALT, name_quiz
+from lessons.item_bank.task_quizzes import DEALT
 from lessons.models import Quiz
-from lessons.routes.steps import list_cards
 
 
 def perform(school_class: SchoolClass, sent: QueryDict) -> str:
@@ -103,25 +101,17 @@ def restore(school_class: SchoolClass, removal_pk: int) -> str:
 
 def set_status(school_class: SchoolClass, sent: QueryDict) -> str:
     keys, status = read_keys(sent), str(sent["do"])
+    label = "an exam" if status == "exam" else status
     changed = editing.set_status(school_class, keys, status)
     others = len(set(keys)) - len(changed)
-    rest = f" {counted(others, 'item')} cannot be graded." if others else ""
-    notes = list_grading_notes(school_class, changed) if status == "graded" else []
-    return " ".join([f"Made {name_entries(changed)} {status}.{rest}", *notes])
+    rest = f" {counted(others, 'item')} cannot be {label}." if others else ""
+    notes = list_grading_notes(school_class, changed) if status in GRADED else []
+    return " ".join([f"Made {name_entries(changed)} {label}.{rest}", *notes])
 
 
 def list_grading_notes(school_class: SchoolClass, entries: Sequence[Entry]) -> list[str]:
     """Notes for the instructor about the entries that have just become graded."""
-    notes = (*describe_rules(school_class, entries), *list_twins(school_class, entries))
-    graded = [name_quiz(editing.name_line(entry)) for entry in entries]
-    public = describe_public_solutions(Quiz.objects.filter(name__in=graded))
-    is_fixed = any(entry.kind == "brief" and not entry.can_deal for entry in entries)
-    return [note for note in (*notes, public, is_fixed and suggest_dealing()) if note]
-
-
-def suggest_dealing() -> str:
-    title = list_cards("brief")[DEALT.name].title
-    return f"All students get the same brief. To deal each a different one, grade “{title}”."
+    return [*describe_rules(school_class, entries), *list_twins(school_class, entries)]
 
 
 def describe_rules(school_class: SchoolClass, entries: Sequence[Entry]) -> Iterator[str]:

@@ -17,13 +17,12 @@ from academy.audit.models import record
 from academy.classes import members
 from academy.classes.models import Membership, Role
 from academy.gradebook import bulk, cell_values
-from academy.gradebook.standings import ClassStandings, Outcome, Summary
+from academy.gradebook.standings import ClassStandings, Status, Summary
 from academy.planning import terms
 from academy.planning.terms import Entry, Term, TermWeek
 from academy.quiz_management import scheduling
 from academy.quizzes.models.schedules import QuizSchedule
-from academy.quizzes.schedules import placements, policy
-from lessons.models import Question, QuestionVersion
+from academy.quizzes.schedules import policy
 
 Decision = Literal["excuse", "extend", "reset"]
 NEWCOMER_FOR = timedelta(weeks=2)  # for which the overview points out a late start
@@ -56,7 +55,7 @@ class MissedWork:
 
     @property
     def is_unmarked(self) -> bool:
-        return self.standing is not None and self.standing.outcome is Outcome.UNMARKED
+        return self.standing is not None and self.standing.status is Status.UNMARKED
 
 
 def find_due(entry: Entry) -> datetime | None:
@@ -84,7 +83,7 @@ def list_missed(term: Term, enrolment: Membership, first: date, last: date) -> l
     own = {e.key: e for e in terms.personalise(term, [enrolment])[enrolment.user_id].entries}
     schedules = [entry.schedule for entry in usual.entries if entry.schedule]
     graded = load_standings(enrolment)
-    keys = find_fixed_keys(enrolment, schedules)
+    keys = find_fixed_keys(schedules)
     missed = []
     for week in usual.weeks:
         for entry in week.entries:
@@ -111,22 +110,15 @@ def find_standing(graded: ClassStandings, entry: Entry, enrolment: Membership) -
     return graded.summarise(entry.schedule, enrolment.user_id) if entry.schedule else None
 
 
-def find_fixed_keys(enrolment: Membership, schedules: Sequence[QuizSchedule]) -> dict[int, str]:
-    """`MissedWork.fixed_keys` by schedule. Feedback gives answers away, so it counts as a key."""
-    quizzes = [schedule for schedule in schedules if not schedule.quiz.task]
-    uids = {uid for schedule in quizzes for uid in schedule.uids}
-    versions = QuestionVersion.objects.filter(question__uid__in=uids, has_fixed_key=True)
-    fixed = set(versions.values_list("pk", flat=True))
-    current = dict(Question.objects.filter(uid__in=uids).values_list("uid", "current"))
-    placed, now, found = placements.of(quizzes, [enrolment.user_id]), policy.now(), {}
-    for schedule in quizzes:
-        if fixed.isdisjoint(map((current | schedule.kept_versions).get, schedule.uids)):
-            continue
-        rules = policy.of_schedule(schedule, None, placed[schedule.pk, enrolment.user_id])
-        ends_at = rules.keys_at or rules.due_at or now
-        if any(rules.shows(what, max(now, ends_at)) for what in ("feedback", "key")):
-            found[schedule.pk] = "shown" if ends_at <= now else "coming"
-    return found
+def find_fixed_keys(schedules: Sequence[QuizSchedule]) -> dict[int, str]:
+    """`MissedWork.fixed_keys` by schedule."""
+    exams, at = [schedule for schedule in schedules if schedule.fixed_keys], policy.now()
+    rules = policy.of_whole_class(exams)
+    return {
+        exam.pk: "shown" if rules[exam.pk].shows("key", at) else "coming"
+        for exam in exams
+        if rules[exam.pk].solutions_at
+    }
 
 
 @transaction.atomic

@@ -17,7 +17,7 @@ from lessons.models import Lesson
 
 class ClassReader(AnonymousUser):
     """Stands for all students of a class wherever a function asks what a user may read. Like a
-    visitor, it has no rights or answers of its own, and every embargo applies to it. Without a
+    visitor, it has no rights or answers of its own. Without a
     class, it sees only the public course.
     """
 

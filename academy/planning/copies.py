@@ -4,7 +4,7 @@ its people and their work.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Any
@@ -25,7 +25,7 @@ from academy.planning.shifts import Shift
 from academy.planning.terms import load_term
 from academy.quiz_management import scheduling
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules import layouts, stand_ins
+from academy.quizzes.schedules import kept_questions, layouts, released_keys
 from academy.quizzes.schedules.curves import NO_CURVE
 from academy.quizzes.schedules.placements import DATES
 from academy.site.refusals import Refused
@@ -115,9 +115,11 @@ def copy(
     sections: bool = False,
     archive: bool = False,
     choices: Mapping[str, bool] | None = None,
+    drops_released: Collection[int] = (),
 ) -> SchoolClass:
     """The new class, whose only member is `user`. `choices` says by the id of a correction whether
-    to take it along. Raises Refused.
+    to take it along. `drops_released` are the exams whose released questions are left out. Raises
+    Refused.
     """
     source = members.lock(source.pk)
     if source.is_sample:
@@ -150,9 +152,13 @@ def copy(
         if carried.is_taken(choices or {}):
             schedule = made.quiz_schedules.get(pk=schedule_ids[carried.schedule.pk])
             carried_corrections.take_along(carried, schedule, user)
+    for exam, uids in released_keys.map_released(source).items():
+        if exam.pk in drops_released and exam.pk in schedule_ids:
+            row = made.quiz_schedules.filter(pk=schedule_ids[exam.pk])
+            row.update(left_out=sorted({*row.get().left_out, *uids}))
     for schedule in made.quiz_schedules.select_related("quiz"):
-        stand_ins.settle_questions(schedule)
-        schedule.save(update_fields=stand_ins.SETTLED)
+        schedule.fixed_keys = kept_questions.find_fixed_keys(schedule)
+        schedule.save(update_fields=["fixed_keys"])
     class_copied.send(SchoolClass, source=source, copy=made)
     for schedule in made.quiz_schedules.exclude(left_out=[]):
         if not layouts.list_slots(schedule):
@@ -200,16 +206,13 @@ def copy_quizzes(
             marks_released_at=None,
             reminded_at=None,
             code_replaced_at=None,
-            holds_results=schedule.quiz.is_exam,
+            omitted=[],
             former=[],
-            hides_variants=False,
-            extends_dates=True,
-            counts_gain=True,
             curve_added=NO_CURVE.added,
             curve_full=NO_CURVE.full,
             kept_versions=carried_corrections.get_kept_versions(schedule),
             left_out=[],
-            kept_slots=None,
+            kept_slots=None if kept_questions.has_earlier_slots(schedule) else schedule.kept_slots,
             **shift.dates(schedule),
         ).pk
         for own in schedule.section_dates.all():

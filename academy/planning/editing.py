@@ -15,7 +15,7 @@ from academy.audit.models import record
 from academy.classes import holds, members, sections
 from academy.classes.models import SchoolClass, Section
 from academy.gradebook import categories
-from academy.planning import section_dates
+from academy.planning import class_days, section_dates
 from academy.planning.balance import divide_steps, starts_optional
 from academy.planning.catalogue import (
     Course,
@@ -27,7 +27,16 @@ from academy.planning.catalogue import (
 )
 from academy.planning.models import ITEMS_MAX, NAME_MAX, Item, Plan, Week
 from academy.planning.postponing import Postponement
-from academy.planning.terms import WEEK, Entry, Term, TermWeek, find_deadline, load_term, read_plan
+from academy.planning.terms import (
+    GRADED,
+    WEEK,
+    Entry,
+    Term,
+    TermWeek,
+    find_deadline,
+    load_term,
+    read_plan,
+)
 from academy.quiz_management import graded_items, scheduling
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import policy
@@ -35,6 +44,13 @@ from academy.site.refusals import Refused
 from lessons.content.route_lines import Kind, Line
 from lessons.routes.files import Route
 from lessons.routes.steps import Step, list_steps
+
+UNFIT = {
+    "homework": "Only a public quiz, an exercise, a brief, an incident or a lab with "
+    "challenges can be homework.",
+    "exam": "An exam asks what students cannot practise. To make one of a public quiz, choose its "
+    "title and then Exam.",
+}
 
 
 @transaction.atomic
@@ -45,7 +61,7 @@ def start(school_class: SchoolClass, route: Route | None, first_day: date, week_
     held, course = members.lock_open(school_class.pk), load_public_course()
     slug = route.slug if route else ""
     if before := load_term(held):
-        Postponement(term=before).move_term(first_day, week_count)
+        Postponement(term=before).move_term(first_day)
     with disable_auditlog():  # one entry says more than hundreds
         plan, _ = Plan.objects.update_or_create(
             school_class=held, defaults={"first_day": first_day, "route": slug}
@@ -67,6 +83,7 @@ def start(school_class: SchoolClass, route: Route | None, first_day: date, week_
     ]
     check_size(len(kept) + len(items))
     Item.objects.bulk_create(items)
+    class_days.follow_plan(held)
     if route:
         categories.add_defaults(held)
     record(held, "started a plan", {"route": ["", slug], "weeks": ["", str(week_count)]})
@@ -236,8 +253,11 @@ def spread(school_class: SchoolClass, key: str, week_count: int) -> None:
     entry.item.save()
 
 
-def can_grade(entry: Entry) -> bool:
-    return entry.kind not in ("lesson", "date") and graded_items.can_grade(name_line(entry))
+def find_kind(entry: Entry) -> str:
+    """The one of GRADED that the entry has or can get, if any."""
+    if entry.schedule:
+        return entry.schedule.noun
+    return "" if entry.kind in ("lesson", "date") else graded_items.find_kind(name_line(entry))
 
 
 def name_line(entry: Entry) -> Line:
@@ -249,14 +269,13 @@ def set_status(school_class: SchoolClass, keys: str | Collection[str], status: s
     """Returns the entries that have the status now, because not everything can be graded."""
     term = lock_term(school_class)
     entries = get_entries(term, [keys] if isinstance(keys, str) else keys)
-    if status == "graded" and not (entries := list(filter(can_grade, entries))):
-        raise Refused(
-            "Only quizzes, exercises, briefs, incidents and labs with challenges can be graded."
-        )
-    for entry in entries if status == "graded" else add_quizzes(term, entries):
-        if status == "graded" and not entry.schedule:
+    is_graded = status in GRADED
+    if is_graded and not (entries := [entry for entry in entries if find_kind(entry) == status]):
+        raise Refused(UNFIT[status])
+    for entry in entries if is_graded else add_quizzes(term, entries):
+        if is_graded and not entry.schedule:
             grade(term, entry)
-        elif status != "graded" and entry.schedule:
+        elif not is_graded and entry.schedule:
             ungrade(entry, entry.schedule)
         entry.item.is_optional = status == "optional"
         entry.item.save()

@@ -33,7 +33,7 @@ from academy.planning.models import Item, ItemDates, Week
 from academy.planning.terms import WEEK
 from labs.queries import compile_once
 from lessons.access.readers import Opening, find_earliest
-from lessons.models import Audience, Lesson
+from lessons.models import Audience, Lesson, Quiz
 
 LESSON_NUMBER = Func(
     F("name"), Value("/"), Value(1), function="split_part", output_field=CharField()
@@ -50,6 +50,30 @@ def select_lessons(school_class_id: int | None) -> QuerySet[Lesson]:
     planned = select_items().filter(plan__school_class=school_class_id).values("number")
     lessons = Lesson.objects.filter(Q(audience=Audience.EVERYONE) | Q(number__in=planned))
     return lessons.exclude(published=None).select_related("published").defer("published__source")
+
+
+def count_other_planners(lesson: Lesson, user: Any) -> int:
+    """For LESSONS_COUNT_PLANNERS: the open classes that plan it, apart from the user's own."""
+    taught = Membership.objects.agreed().filter(user=user, role=Role.INSTRUCTOR)
+    others = SchoolClass.objects.filter(archived_at=None, is_sample=False)
+    others = others.exclude(pk__in=taught.values("school_class"))
+    return others.filter(pk__in=select_planning(lesson.number).values("plan__school_class")).count()
+
+
+def select_planning(number: str) -> QuerySet[Item]:
+    """The items that are this lesson, one of its pages or one of its quizzes."""
+    quizzes = Quiz.objects.filter(lesson__number=number).values("name")
+    pages = select_items().filter(number=number).values("pk")
+    return Item.objects.filter(Q(pk__in=pages) | Q(kind="quiz", name__in=quizzes))
+
+
+def list_withdrawn(school_class: SchoolClass) -> list[Lesson]:
+    """The withdrawn lessons that the class's plan still has."""
+    return [
+        lesson
+        for lesson in Lesson.objects.exclude(withdrawn=None)
+        if select_planning(lesson.number).filter(plan__school_class=school_class).exists()
+    ]
 
 
 def list_openings(user: Any) -> dict[str, Opening]:

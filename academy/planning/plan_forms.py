@@ -15,7 +15,7 @@ from academy.classes.models import SchoolClass, Section
 from academy.planning import editing
 from academy.planning.catalogue import TASKS
 from academy.planning.models import NAME_MAX, TASK_WEEKS_MAX, WEEKS_MAX
-from academy.planning.terms import STATUSES, Entry, Term
+from academy.planning.terms import GRADED, STATUSES, Entry, Term
 from academy.quiz_management import scheduling
 from academy.quiz_management.fields import WholeField
 from academy.quiz_management.forms import OnTheClassClock
@@ -126,7 +126,13 @@ class ItemForm(DatesForm):
         self.initial.update(status=entry.status, week=week_pk, week_count=entry.item.week_count)
         if entry.kind not in TASKS:
             del self.fields["week_count"]
-        statuses = STATUSES if entry.schedule or editing.can_grade(entry) else STATUSES[:2]
+        kind = editing.find_kind(entry)
+        can_become_exam = entry.kind == "quiz" and not entry.schedule
+        statuses = [
+            one
+            for one in STATUSES
+            if one not in GRADED or one == kind or (one == "exam" and can_become_exam)
+        ]
         self.fields["status"].choices = [(one, one.capitalize()) for one in statuses]  # type: ignore[attr-defined]
         self.fields["week"].choices = [  # type: ignore[attr-defined]
             (week.pk, f"{week.title}, {week.days}")

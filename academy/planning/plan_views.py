@@ -14,10 +14,11 @@ from django.contrib.auth.decorators import login_required
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
-from django_htmx.http import retarget
+from django_htmx.http import HttpResponseClientRedirect, retarget
 
 from academy.classes import holds, sections
 from academy.classes.gates import require_instructor_of_open_class, require_member_or_admin
@@ -32,7 +33,7 @@ from academy.planning.offers import list_offers
 from academy.planning.page_items import find_neighbour
 from academy.planning.plan_forms import NO_ROUTE, AddForm, DatesForm, ItemForm, StartForm
 from academy.planning.prerequisites import list_prerequisites
-from academy.planning.terms import WEEK, Entry, Term, load_term
+from academy.planning.terms import GRADED, WEEK, Entry, Term, load_term
 from academy.site.refusals import Refused
 from academy.web.local_addresses import keep_local
 from academy.web.parameters import to_non_negative_int
@@ -157,7 +158,7 @@ def grade_design(term: Term) -> None:
             "This route does not teach what a dealt brief needs. Choose another route, or do not "
             "grade a final design."
         )
-    editing.set_status(term.school_class, keys, "graded")
+    editing.set_status(term.school_class, keys, "exam")
 
 
 @login_required
@@ -208,6 +209,9 @@ def item(request: HttpRequest, pk: int) -> HttpResponse:
     else:
         form = ItemForm(term, entry, week.pk, request.POST or None)
     is_reset = request.POST.get("do") == "reset"
+    if form.is_valid() and form.cleaned_data.get("status") == "exam" != editing.find_kind(entry):
+        url = reverse("exams:from_quiz", args=[pk, entry.name])
+        return HttpResponseClientRedirect(url) if request.htmx else redirect(url)  # type: ignore[attr-defined]
     if is_reset or form.is_valid():
         try:
             with lifting.offer_afterwards(request, found, "planning:plan"):
@@ -235,7 +239,7 @@ def save_item(
     """Grading comes last, because it takes over the item's dates."""
     data = form.cleaned_data
     status = data.get("status", entry.status)
-    if status not in (entry.status, "graded"):
+    if status not in (entry.status, *GRADED):
         editing.set_status(school_class, entry.key, status)
     if "week" in form.changed_data:
         *_, change = editing.move(school_class, [entry.key], data["week"])
@@ -248,6 +252,6 @@ def save_item(
         is_partly_over = any(map(editing.has_passed, entry.sections.values()))
         if entry.schedule and is_partly_over and not editing.has_passed(entry):
             form.notes.append("Sections whose deadline has passed keep their dates.")
-    if status == "graded" != entry.status:
+    if status in GRADED and status != entry.status:
         editing.set_status(school_class, entry.key, status)
         form.notes += actions.list_grading_notes(school_class, [entry])

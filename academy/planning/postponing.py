@@ -12,7 +12,6 @@ from datetime import date, datetime
 from typing import Any
 
 from academy.gradebook import cell_values
-from academy.planning import class_days
 from academy.planning.openings import choose_opening
 from academy.planning.shifts import Shift
 from academy.planning.terms import Entry, Term, find_deadline, load_term
@@ -33,10 +32,9 @@ class Postponement:
     stayed: list[str] = field(default_factory=list)  # the names of deadlines that had passed
     kept_open: list[str] = field(default_factory=list)
 
-    def move_term(self, first_day: date, week_count: int) -> None:
-        """Moves all deadlines, and the class's own days, to a plan that begins on another day."""
+    def move_term(self, first_day: date) -> None:
+        """Moves all deadlines to a plan that begins on another day."""
         self.shift_term((first_day - self.term.weeks[0].first_day).days)
-        class_days.follow_plan(self.term, first_day, week_count)
 
     def shift_term(self, days: int, since: datetime | None = None) -> None:
         """Moves the deadlines from `since` on."""

@@ -12,6 +12,7 @@ from academy.classes.models import Section
 from academy.gradebook import cell_values
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import deadlines
+from academy.quizzes.homework import jobs as homework
 from academy.quizzes.models import QuizSchedule
 from academy.site.refusals import Refused
 
@@ -33,6 +34,7 @@ def change(schedule: QuizSchedule, section: Section, dates: Dates | None) -> Non
         held.section_dates.update_or_create(section=section, defaults=dict(dates))
     deadlines.redate(held)
     cell_values.repost_quiz(held)
+    homework.follow_rules(held)
 
 
 def problems(schedule: QuizSchedule, dates: Dates) -> list[tuple[str, str]]:

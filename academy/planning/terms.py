@@ -43,7 +43,8 @@ from lessons.routes.steps import Step, name_page, outline_lessons
 WEEK = timedelta(days=7)
 DUE_TIME = time(23, 59)
 NAMES_A_QUIZ = re.compile(r"\b(quiz|check|exam|midterm|final|test|challenges?)\b", re.IGNORECASE)
-STATUSES = ("required", "optional", "graded")
+GRADED = ("homework", "exam")
+STATUSES = ("required", "optional", *GRADED)
 TOPIC_SHARE_MIN = 0.3  # of a week's minutes, for a further subject in its title
 SCHEDULES = "quizzes_quizschedule WHERE school_class_id = %(school_class)s"
 ITEMS = "planning_item WHERE plan_id = %(plan)s"
@@ -113,7 +114,7 @@ class Entry:
 
     @property
     def is_exam(self) -> bool:
-        return self.schedule is not None and self.schedule.quiz.is_exam
+        return self.schedule is not None and not self.schedule.is_homework
 
     @property
     def can_deal(self) -> bool:
@@ -127,7 +128,7 @@ class Entry:
     @property
     def status(self) -> str:
         is_optional = self.item.is_optional or self.is_excused
-        return "graded" if self.schedule else "optional" if is_optional else "required"
+        return self.schedule.noun if self.schedule else "optional" if is_optional else "required"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -24,7 +24,7 @@ from academy.planning.forms import AccommodationForm, CopyForm, SectionDatesForm
 from academy.planning.terms import load_term
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.regrades import originals
-from academy.quizzes.schedules import placements, policy, rule_warnings
+from academy.quizzes.schedules import placements, policy, released_keys, rule_warnings
 from academy.site.refusals import Refused
 from academy.web.parameters import to_non_negative_int
 
@@ -38,11 +38,26 @@ def copy(request: HttpRequest, pk: int) -> HttpResponse:
     found = require_instructor(request, pk)
     form = CopyForm(found, request.POST or None)
     page: dict[str, Any] = {"class": found, "form": form, "zones": time_zones.names()}
-    if form.is_valid() and request.POST.get("do") == "copy" and not is_stale(request, form):
+    page["released"] = released = [
+        (exam, len(uids), request.POST.get(f"released-{exam.pk}"))
+        for exam, uids in released_keys.map_released(found).items()
+        if copies.can_be_set(exam)
+    ]
+    is_decided = all(choice for *_, choice in released)
+    if (
+        form.is_valid()
+        and request.POST.get("do") == "copy"
+        and is_decided
+        and not is_stale(request, form)
+    ):
         try:
             with grade_changes.review(request, found, title="Copy the class and archive it"):
                 made = copies.copy(
-                    found, request.user, choices=read_choices(request), **form.cleaned_data
+                    found,
+                    request.user,
+                    choices=read_choices(request),
+                    drops_released=[exam.pk for exam, _, choice in released if choice == "drop"],
+                    **form.cleaned_data,
                 )
         except Refused as refused:
             form.add_error(None, str(refused))
@@ -52,6 +67,7 @@ def copy(request: HttpRequest, pk: int) -> HttpResponse:
             return redirect("classes:class", made.pk)
     elif form.is_valid():
         page |= preview(found, form.cleaned_data)
+    page["is_undecided"] = request.POST.get("do") == "copy" and not is_decided
     if form.is_bound:
         page["corrections"] = describe_corrections(request, found)
     return render(request, "planning/copy.html", page, status=422 if form.errors else 200)

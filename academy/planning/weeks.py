@@ -29,7 +29,7 @@ def insert(school_class: SchoolClass, before_pk: int | None, *, is_holiday: bool
     position = term.weeks.index(later) if later else len(term.weeks)
     term.plan.weeks.filter(position__gte=position).update(position=F("position") + 1)
     term.plan.weeks.create(position=position, is_holiday=is_holiday)
-    class_days.add_weeks(term, 1)
+    class_days.follow_plan(term.school_class)
     change = Postponement(term=term)
     if later:
         change.shift_term(7, later.starts_at)
@@ -60,7 +60,7 @@ def remove(school_class: SchoolClass, pk: int) -> Postponement:
     store_order(heir, [entry.item for entry in (*first.entries, *second.entries)])
     term.plan.weeks.filter(pk=pk).delete()
     term.plan.weeks.filter(position__gt=position).update(position=F("position") - 1)
-    class_days.add_weeks(term, -1)
+    class_days.follow_plan(term.school_class)
     change.keep_lessons_open()
     return change
 
@@ -71,7 +71,8 @@ def move_first_day(school_class: SchoolClass, first_day: date) -> Postponement:
     term.plan.first_day = first_day
     term.plan.save()
     change = Postponement(term=term)
-    change.move_term(first_day, len(term.weeks))
+    change.move_term(first_day)
+    class_days.follow_plan(term.school_class)
     change.keep_lessons_open()
     return change
 

@@ -50,7 +50,6 @@ from academy.quizzes.models import (
     RegradeRun,
     State,
 )
-from academy.quizzes.models.schedules import FixedKeys
 from academy.quizzes.pages import notices, presentation
 from academy.quizzes.schedules import policy, visibility
 from academy.studio.models import Judgement
@@ -205,9 +204,9 @@ def cell_log(user: User) -> Rows:
         schedule = event.column.schedule
         if schedule is not None and schedule.pk not in shown:
             shown[schedule.pk] = visibility.disclose(policy.for_user(schedule, user), at)
-        if schedule is None or shown[schedule.pk]["score"]:
+        if schedule is None or shown[schedule.pk]["feedback"]:
             yield row(event)
-        elif waits_only_for_keys(shown[schedule.pk]):  # a regrade's reason may name one
+        elif shown[schedule.pk]["score"]:  # a regrade's reason may name a key
             yield row(event) | {"reason": "", "withheld": ["reason"]}
         elif schedule.pk not in held:
             held.add(schedule.pk)
@@ -216,10 +215,6 @@ def cell_log(user: User) -> Rows:
                 for name, value in row(event).items()
                 if name in ("school_class", "column")
             } | {"withheld": ["log"]}
-
-
-def waits_only_for_keys(shows: visibility.Disclosed) -> bool:
-    return shows["total"] and shows.rules.narrow(FixedKeys.NONE).shows("score", shows.at)
 
 
 def runs(user: User) -> Rows:
@@ -469,6 +464,7 @@ SECTIONS: dict[str, Callable[[User], Rows]] = {
     "shop_nights": shop_nights,
     "pending_jobs": partial(simple, "jobs.Job", "user"),
     "attempts": attempts,
+    "homework_help": partial(simple, "quizzes.Help", "user"),
     "solutions_shown": partial(simple, "quizzes.Disclosure", "user"),
     "exam_rooms": partial(simple, "quizzes.RoomEvent", "user"),
     "arrangements": arrangements,

@@ -292,10 +292,12 @@ SHAPES: dict[str, ExportedColumns] = {
             "final_of",
             "device",
             "awaits_result",
+            "is_partial",
         ),
         left={
             "seed": DEALT,
             "submit_key": OPENS,
+            "kept_parts": OURS,
             "grading_tries": OURS,
             "grading_error": "for instructors; it may name the key",
         },
@@ -419,6 +421,7 @@ SHAPES: dict[str, ExportedColumns] = {
         told=("seq", "kind", "answer", "typed", "received_at"),
         left={"id": OURS, "client_event_id": OURS, "waited": OURS},
     ),
+    "quizzes.Help": ExportedColumns(told=("schedule", "subject", "at"), left={"id": OURS}),
     "quizzes.Disclosure": ExportedColumns(told=("schedule", "at"), left={"id": OURS}),
     "quizzes.RoomEvent": ExportedColumns(
         told=("schedule", "kind", "at", "address", "silent_since"), left={"id": OURS}

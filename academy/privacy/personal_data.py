@@ -150,6 +150,7 @@ OF_ACCOUNTS = (
     Line("quizzes.RegradeRun", "actor", "decisions", EMPTIED, KEPT_BY_OTHERS),
     Line("quizzes.RegradeRun", "reverted_by", "decisions", EMPTIED, KEPT_BY_OTHERS),
     Line("quizzes.Disclosure", "user", "solutions_shown", DELETED),
+    Line("quizzes.Help", "user", "homework_help", DELETED),
     Line("quizzes.RoomEvent", "user", "exam_rooms", DELETED),
     Line("mfa.Authenticator", "user", "second_factors", DELETED),
     Line("socialaccount.SocialAccount", "user", "single_sign_on", DELETED),

@@ -57,7 +57,9 @@ def save_question(request: HttpRequest) -> dict[str, Any]:
         [uid] = standalone.add_questions(request.user, [question])
         messages.success(request, "The question is saved. Only you see it until you share it.")
     else:
-        standalone.revise_question(row, question, base=request.POST.get("base", ""))
+        standalone.revise_question(
+            row, question, base=request.POST.get("base", ""), editor=request.user
+        )
         may_be_set = row.is_shared or uses.list_schedules(row, request.user)
         messages.success(request, f"The question is saved. {EFFECT if may_be_set else ''}")
     form_drafts.finish(request, request.POST.get("draft_key", ""))

@@ -5,13 +5,13 @@ from typing import Any
 from django.db.models import Q
 from django.http import HttpRequest
 
-from academy.question_bank import access
 from lessons.authoring.question_forms import as_editor_view
 from lessons.content.bank_references import read_references
 from lessons.content.quiz_display import Display
 from lessons.content.text import parse
 from lessons.conversion.refusal import Refused
 from lessons.item_bank import borrowing, selection
+from lessons.models import Question
 from lessons.questions import registry
 
 
@@ -22,7 +22,7 @@ def list_borrowable(request: HttpRequest) -> dict[str, Any]:
     if request.POST.get("display") == Display.INLINE:
         quick = list(filter(registry.is_quick, registry.types()))
         public = Q(pk__in=selection.select_public(), type__in=quick)
-    questions = access.hide_embargoed(request.user, public).filter(public)
+    questions = Question.objects.filter(public)
     rows = questions.order_by("lesson__order", "pk").values_list(
         "uid", "words", "lesson__number", "type", "difficulty", "current__concepts"
     )

@@ -12,7 +12,7 @@ from academy.gradebook import paper_marks
 from academy.quiz_management import scheduling
 from academy.quiz_management.fields import ExactField
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules import stand_ins
+from academy.quizzes.schedules import kept_questions
 from academy.quizzes.schedules.layouts import Layout
 from academy.site.refusals import Refused
 
@@ -69,7 +69,7 @@ def has_begun(schedule: QuizSchedule) -> bool:
 
 def check_unbegun(schedule: QuizSchedule) -> None:
     if has_begun(schedule):
-        noun = schedule.quiz.noun
+        noun = schedule.noun
         raise Refused(f"Somebody has begun this {noun}, so its questions can no longer change.")
 
 
@@ -89,22 +89,8 @@ def ask_again(schedule: QuizSchedule, uid: str) -> None:
     locked = scheduling.lock(schedule)
     check_unbegun(locked)
     locked.left_out = [other for other in locked.left_out if other != uid]
-    locked.fixed_keys = stand_ins.find_fixed_keys(locked)
+    locked.fixed_keys = kept_questions.find_fixed_keys(locked)
     locked.save(update_fields=["left_out", "fixed_keys"])
-
-
-@transaction.atomic
-def choose_questions(schedule: QuizSchedule, *, asks_variants: bool) -> QuizSchedule:
-    """The number of attempts follows, unless the instructor has changed it. Raises Refused."""
-    locked = scheduling.lock(schedule)
-    check_unbegun(locked)
-    has_usual_attempts = locked.attempts_max == stand_ins.choose_attempts(locked)
-    locked.stand_ins = {} if asks_variants else None
-    stand_ins.settle_questions(locked)
-    if has_usual_attempts and not locked.quiz.is_exam:
-        locked.attempts_max = stand_ins.choose_attempts(locked)
-    locked.save(update_fields=[*stand_ins.SETTLED, "attempts_max"])
-    return locked
 
 
 @transaction.atomic
@@ -112,3 +98,14 @@ def save_instructions(schedule: QuizSchedule, text: str) -> None:
     locked = scheduling.lock(schedule)
     locked.instructions = text
     locked.save(update_fields=["instructions"])
+
+
+@transaction.atomic
+def settle_changes(schedule: QuizSchedule, *, adopts: bool) -> None:
+    """Answers the offer of others' changes to an exam's questions. Raises Refused."""
+    locked = scheduling.lock(schedule)
+    if adopts:
+        kept_questions.adopt_changes(locked)
+    else:
+        locked.declined = kept_questions.digest_changes(locked)
+        locked.save(update_fields=["declined"])

@@ -13,14 +13,14 @@ from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from academy.classes.gates import require_staff
-from academy.formats.plurals import counted
+from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.quiz_management import arranging, marking
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.regrades import corrections
-from academy.quizzes.schedules import layouts
+from academy.quizzes.schedules import kept_questions, layouts
 from academy.site.refusals import Refused
+from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion
 
 
@@ -80,7 +80,8 @@ def show_content(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         ),
         "has_begun": has_begun,
         "may_change": may_change,
-        "may_edit": may_change and not (has_begun or assessment.quiz.task),
+        "may_edit": may_change
+        and not (has_begun or assessment.quiz.task or assessment.is_homework),
     }
     return render(request, "assessments/questions.html", page)
 
@@ -94,11 +95,6 @@ def save_content(schedule: QuizSchedule, request: HttpRequest) -> str:
     if "ask" in data:
         arranging.ask_again(schedule, data["ask"])
         return "The class is asked this question again."
-    if "questions" in data and schedule.quiz.lesson:
-        chosen = arranging.choose_questions(schedule, asks_variants=data["questions"] == "variants")
-        asked = "variants" if chosen.stand_ins else "the lesson’s own questions"
-        attempts = counted(chosen.attempts_max, "attempt") if chosen.attempts_max else "no limit"
-        return f"The class is now asked {asked}, with {attempts}."
     if "layout" not in data or schedule.quiz.task:
         raise Refused("There was nothing to save.")
     rows, shuffle = list_rows(schedule), arranging.read_shuffle(data)
@@ -109,3 +105,32 @@ def save_content(schedule: QuizSchedule, request: HttpRequest) -> str:
     )
     arranging.save_layout(schedule, layout, shuffle=shuffle)
     return arranging.NOT_SHUFFLED if schedule.shuffle > shuffle else "Saved the points and order."
+
+
+@login_required
+@require_http_methods(["GET", "HEAD", "POST"])
+@never_cache
+def offer_changes(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+    """What others have changed in the questions since the exam was set."""
+    school_class = require_instructor_of_open_class(request, pk)
+    exam = schedule_of(school_class, schedule)
+    if request.method == "POST":
+        adopts = request.POST.get("do") == "adopt"
+        arranging.settle_changes(exam, adopts=adopts)
+        said = "New attempts get the new versions." if adopts else "The exam stays as you set it."
+        messages.success(request, said)
+        return redirect("quiz_management:content", pk, schedule)
+    uids = sorted(exam.uids & exam.kept_versions.keys())
+    kept, current = (question_store.load_versions(uids, pins) for pins in (exam.kept_versions, {}))
+    page = {
+        "class": school_class,
+        "schedule": exam,
+        "changes": [
+            (current[uid].question, kept[uid].source, current[uid].source)
+            for uid in uids
+            if kept[uid] != current[uid]
+        ],
+        "has_other_slots": kept_questions.has_earlier_slots(exam),
+        "has_begun": arranging.has_begun(exam),
+    }
+    return render(request, "assessments/changes.html", page)

@@ -18,7 +18,7 @@ from academy.classes.holds import select_withheld
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
 from academy.gradebook.models import WEIGHT_MAX, Column
-from academy.quiz_management import scheduling
+from academy.quiz_management import graded_items, scheduling
 from academy.quiz_management.fields import ExactField, ReasonField, TimeFactorField, WholeField
 from academy.quizzes.models import Mode, PolicyOverride, QuizSchedule
 from academy.quizzes.models.schedules import (
@@ -26,15 +26,23 @@ from academy.quizzes.models.schedules import (
     GRACE_S,
     TIME_LIMIT_S_MAX,
     Aggregate,
-    When,
+    FixedKeys,
+    Results,
 )
 from academy.quizzes.rooms.networks import NetworksField
-from academy.quizzes.schedules import policy, stand_ins
+from academy.quizzes.schedules import kept_questions, late_penalty, policy
+from lessons.content.route_lines import Line
+from lessons.item_bank import task_quizzes
 from lessons.models import Lesson, Quiz
+from lessons.routes.steps import list_cards
 
 GRACE_S_MAX = 600
 REOPENED_MINUTES_MAX = 7 * 24 * 60
 DATES = ("opens_at", "due_at", "closes_at")
+OF_EXAMS = (
+    *("mode", "networks", "time_limit", "attempts_max", "aggregate"),
+    *("shuffle", "shuffle_choices", "results"),
+)
 POINTS_MAX = Decimal("999999.99")
 
 
@@ -121,8 +129,8 @@ class ScheduleForm(SittingForm):
     quiz = forms.ChoiceField(
         label="Quiz",
         error_messages={
-            "required": "Choose a quiz.",
-            "invalid_choice": "This quiz is already set for the class, or no published lesson "
+            "required": "Choose what to set.",
+            "invalid_choice": "This is already set for the class, or no published lesson "
             "contains it. Choose another.",
         },
     )
@@ -146,8 +154,7 @@ class ScheduleForm(SittingForm):
         label="Attempts",
         required=False,
         initial=1,
-        help_text="Leave this empty for any number. If a quick question has a fixed key, students "
-        "see no result until their last attempt.",
+        help_text="Leave this empty for any number.",
     )
     aggregate = forms.ChoiceField(
         label="Which attempt counts", choices=Aggregate.choices, initial=Aggregate.BEST
@@ -168,12 +175,8 @@ class ScheduleForm(SittingForm):
         help_text="A calendar day ends at the time of day at which the work is due, also when the "
         "clocks change.",
     )
-    score_when = forms.ChoiceField(label="The mark", choices=When.choices, initial=When.AT_ONCE)
-    feedback_when = forms.ChoiceField(
-        label="The feedback", choices=When.choices, initial=When.CLOSED
-    )
-    key_when = forms.ChoiceField(
-        label="The right answers", choices=When.choices, initial=When.CLOSED
+    results = forms.ChoiceField(
+        label="Show the results", choices=Results.choices, initial=Results.RELEASE
     )
     points = ExactField(
         Decimal("0.01"),
@@ -188,9 +191,8 @@ class ScheduleForm(SittingForm):
         WEIGHT_MAX,
         "a weight",
         label="Weight",
-        initial=Decimal(1),
-        help_text="How much this column counts compared with the others. With 0, it is shown and "
-        "does not count.",
+        help_text="How much it counts compared with the others in its category. With 0, it is "
+        "shown and does not count.",
     )
 
     def __init__(
@@ -200,24 +202,19 @@ class ScheduleForm(SittingForm):
         schedule: QuizSchedule | None = None,
         column: Column | None = None,
         quiz: str = "",
+        is_homework: bool = False,
         **kwargs: Any,
     ) -> None:
         kwargs["initial"] = initial_of(schedule, column) | {"quiz": quiz}
         super().__init__(*args, **kwargs)
         self.begin(school_class, schedule)
+        self.is_homework = schedule.is_homework if schedule else is_homework
         self.quizzes = {} if schedule else {str(one.pk): one for one in free_quizzes(school_class)}
         if schedule is None:
-            named_quizzes = [(pk, named(one)) for pk, one in self.quizzes.items()]
-            field = cast(forms.ChoiceField, self.fields["quiz"])
-            field.choices = [("", "Choose a quiz"), *named_quizzes]
-            self.fields["closes_at"].help_text += " Leave this empty to close it when it is due."
-            if chosen := self.quizzes.get(quiz):
-                draft = QuizSchedule(school_class=school_class, quiz=chosen)
-                stand_ins.settle_questions(draft)
-                self.initial["attempts_max"] = stand_ins.choose_attempts(draft)
+            self.offer_work()
         else:
             del self.fields["quiz"]
-            self.adapt_fields(schedule)
+        self.adapt_fields(schedule)
         in_days = self.data.get("late_unit") == "days" or (
             not self.data.get("late_unit") and schedule is not None and schedule.late_zone
         )
@@ -245,15 +242,62 @@ class ScheduleForm(SittingForm):
                 label=f"Row {place}: percent of the mark that is kept",
             )
 
-    def adapt_fields(self, schedule: QuizSchedule) -> None:
-        if schedule.quiz.task:
+    def offer_work(self) -> None:
+        quizzes = [
+            (pk, named(quiz))
+            for pk, quiz in self.quizzes.items()
+            if not (quiz.is_exam and self.is_homework)
+        ]
+        groups = {"Quizzes": quizzes} | (
+            list_free_tasks(self.school_class) if self.is_homework else {}
+        )
+        field = cast(forms.ChoiceField, self.fields["quiz"])
+        field.choices = [("", "Choose"), *((name, own) for name, own in groups.items() if own)]
+        field.label = "Quiz or task" if self.is_homework else "Quiz"
+        self.has_choices = any(groups.values())
+        self.fields["weight"].required = False
+        usual = "like the other homework" if self.is_homework else "by its minutes"
+        self.fields["weight"].help_text += f" Leave this empty to weigh it {usual}."
+
+    def adapt_fields(self, schedule: QuizSchedule | None) -> None:
+        closes_when_due = schedule and schedule.due_at and schedule.due_at == schedule.closes_at
+        if self.is_homework:
+            for name in OF_EXAMS:
+                del self.fields[name]
+            self.fields["due_at"].required = schedule is None or schedule.due_at is not None
+            self.fields[
+                "closes_at"
+            ].help_text += (
+                " Leave this empty to close it when it is due, or after the last row below."
+            )
+            if closes_when_due:
+                self.initial["closes_at"] = ""
+        elif schedule is None:
+            self.fields["closes_at"].help_text += " Leave this empty to close it when it is due."
+        elif schedule.quiz.task:
             del self.fields["mode"]
-        if schedule.quiz.is_exam and schedule.due_at and schedule.due_at == schedule.closes_at:
+        elif closes_when_due and schedule.quiz.is_exam:
             self.initial.update(due_at="", due_at_closing=True)
             self.fields["due_at"].help_text = "If this is empty, the exam is due when it closes."
-        choices = dict(When.choices) | {When.CLOSED: f"after the {schedule.quiz.noun} closes"}
-        for name in ("score_when", "feedback_when", "key_when"):
-            cast(forms.ChoiceField, self.fields[name]).choices = list(choices.items())
+
+    def find_quiz(self) -> Quiz:
+        """The one that was chosen. That of a task is stored here."""
+        key = self.cleaned_data["quiz"]
+        quiz = self.quizzes.get(key) or task_quizzes.publish_quiz(Line._make(key.split(" ", 1)))
+        assert quiz
+        return quiz
+
+    def check_results(self) -> None:
+        data = self.cleaned_data
+        quiz = self.quizzes.get(data.get("quiz", ""))
+        exam = self.before or (quiz and QuizSchedule(school_class=self.school_class, quiz=quiz))
+        is_at_once = data.get("results") == Results.AT_ONCE and data.get("mode") != Mode.PAPER
+        if exam and is_at_once and kept_questions.find_fixed_keys(exam) == FixedKeys.QUICK:
+            self.add_error(
+                "results",
+                "This exam has questions that are the same for everybody, so a mark would give "
+                "their answers away. Choose a later moment.",
+            )
 
     @property
     def late_rows(self) -> Iterator[tuple[Any, Any]]:
@@ -278,12 +322,14 @@ class ScheduleForm(SittingForm):
                 rows.append([hours, percent])
         data["late"] = rows
         data["late_zone"] = self.school_class.time_zone if self.unit == "days" else ""
+        self.check_results()
         if set(DATES) & set(self.errors):
             return data
         if data["due_at_closing"]:
             data["due_at"] = data["due_at"] or data["closes_at"]
-        if self.before is None and not rows and data["due_at"] and data["due_at"] > policy.now():
-            data["closes_at"] = data["closes_at"] or data["due_at"]
+        if data["due_at"] and not data["closes_at"] and (self.is_homework or not self.before):
+            last = late_penalty.cut_offs(data["due_at"], rows[-1:], data["late_zone"])
+            data["closes_at"] = last[0][0] if last else data["due_at"]
         for name, text in scheduling.problems(
             {name: data.get(name) for name in (*DATES, "late", "late_zone")}
         ):
@@ -294,22 +340,21 @@ class ScheduleForm(SittingForm):
         return data
 
     def check_closing(self, closes: datetime | None, is_sure: bool) -> None:
-        """A closing that has passed opens the questions to everybody: no new quiz begins with one,
-        and one that is open is asked about.
-        """
+        """Nothing new begins with a closing that has passed, and what is open is asked about."""
         at = policy.now()
         if closes is None or closes > at:
             return
         zone = self.school_class.zone
         passed = f"{time_zones.format_moment(closes, zone)} has passed."
         if self.before is None:
-            self.add_error("closes_at", f"{passed} Expected: a time in the future, or none.")
+            name = "due_at" if closes == self.cleaned_data["due_at"] else "closes_at"
+            self.add_error(name, f"{passed} Expected: a time in the future.")
             return
         self.closes_now = self.before.closes_at is None or self.before.closes_at > at
         if self.closes_now and not is_sure:
-            said = f"This closes the {self.before.quiz.noun} now: attempts in progress end"
-            practice = ", and its right answers come out."
-            said += "." if self.before.quiz.is_exam else practice
+            said = "This closes the homework now."
+            if not self.is_homework:
+                said = "This closes the exam now: attempts in progress end."
             self.add_error(
                 "closes_at",
                 f"{passed} {said} Tick “{self.fields['close_now'].label}” if you want that, or "
@@ -328,10 +373,10 @@ class ScheduleForm(SittingForm):
             "shuffle_choices",
             "late",
             "late_zone",
-            "score_when",
-            "feedback_when",
-            "key_when",
+            "results",
         )
+        if self.is_homework:
+            return graded_items.HOMEWORK_RULES | {name: data[name] for name in same if name in data}
         return {name: data[name] for name in same} | {
             **self.read_mode(),
             "time_limit_s": seconds(data["time_limit"], getattr(self.before, "time_limit_s", None)),
@@ -349,9 +394,7 @@ def initial_of(schedule: QuizSchedule | None, column: Column | None) -> dict[str
         "aggregate",
         "shuffle",
         "shuffle_choices",
-        "score_when",
-        "feedback_when",
-        "key_when",
+        "results",
     )
     found = {name: getattr(schedule, name) for name in names}
     found["time_limit"] = schedule.time_limit_s // 60 if schedule.time_limit_s else None
@@ -370,6 +413,20 @@ def free_quizzes(school_class: SchoolClass) -> list[Quiz]:
     )
 
 
+def list_free_tasks(school_class: SchoolClass) -> dict[str, list[tuple[str, str]]]:
+    """By their kind, the lines and titles of those that can still become homework."""
+    taken = set(school_class.quiz_schedules.values_list("quiz__task", flat=True))
+    return {
+        f"{title}s": [
+            (str(line), card.title)
+            for slug, card in list_cards(kind).items()
+            if str(line := Line(kind, slug)) not in taken
+            and graded_items.find_kind(line) == "homework"
+        ]
+        for kind, title in task_quizzes.KINDS.items()
+    }
+
+
 def list_lessons_with_untitled(author: Any) -> list[Lesson]:
     """Those that the author published last, and whose questions cannot be set without a title."""
     untitled = Quiz.objects.filter(~Quiz.LISTED, is_asked=True).values("lesson")
@@ -379,7 +436,7 @@ def list_lessons_with_untitled(author: Any) -> list[Lesson]:
 
 
 def named(quiz: Quiz) -> str:
-    size = f"{'exam, ' if quiz.is_exam else ''}{counted(quiz.size, 'question')}"
+    size = f"{'private, ' if quiz.is_exam else ''}{counted(quiz.size, 'question')}"
     return f"Lesson {quiz.lesson and quiz.lesson.number}: {quiz} ({size})"
 
 
@@ -427,6 +484,8 @@ class OverrideForm(OnTheClassClock):
         super().__init__(*args, **kwargs)
         self.schedule = schedule
         self.begin(schedule.school_class, override)
+        for name in ("time_factor", "time_limit", "attempts_max") if schedule.is_homework else ():
+            self.fields[name].widget = forms.HiddenInput()
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or {}

@@ -26,7 +26,7 @@ LIVE_AHEAD = timedelta(hours=1)  # before the opening, when the room fills
 OWN = "quiz_management"
 # The view that opens each part, and then the other views and namespaces that belong to it.
 PARTS = {
-    "Questions": (f"{OWN}:content", "exams"),
+    "Questions": (f"{OWN}:content", f"{OWN}:changes", "exams"),
     "Settings": (f"{OWN}:change", f"{OWN}:students", f"{OWN}:student", "exams:set"),
     "Live": (
         "invigilation:live",
@@ -59,6 +59,8 @@ def choose_part(schedule: QuizSchedule) -> str:
     """The part that matters now."""
     now, rules = policy.now(), policy.of_schedule(schedule, None)
     numbers = overview.numbers(schedule.school_class).get(schedule.quiz_id, overview.NO_NUMBERS)
+    if schedule.is_homework:
+        return "Marking" if numbers["review"] else "Results"
     is_released = bool(schedule.released_at or schedule.marks_released_at)
     if schedule.mode == Mode.PAPER:
         if is_released:
@@ -71,7 +73,7 @@ def choose_part(schedule: QuizSchedule) -> str:
         return "Questions"
     if rules.goes_on(now) and not (is_released or schedule.ungraded_at):
         return "Live"
-    is_unchecked = schedule.holds_results and not is_released
+    is_unchecked = schedule.withholds_marks
     return "Marking" if numbers["review"] or is_unchecked else "Results"
 
 
@@ -81,6 +83,7 @@ def build_frame(schedule: QuizSchedule, may: Access, current: str) -> Frame:
         Link(label=part, url=locate_part(schedule, part), is_current=part == current)
         for part in PARTS
         if may_change or part != "Settings"
+        if not (schedule.is_homework and part == "Live" and part != current)
     ]
     facts = list(list_facts(schedule))
     return Frame(title=str(schedule.quiz), facts=facts, parts=parts, schedule=schedule)
@@ -101,8 +104,8 @@ def build_draft_frame(exam: Any, current: str) -> Frame:
 
 
 def list_facts(schedule: QuizSchedule) -> Iterator[str]:
-    yield schedule.get_mode_display()
-    if schedule.time_limit_s:
+    yield "homework" if schedule.is_homework else f"exam, {schedule.get_mode_display()}"
+    if schedule.time_limit_s and not schedule.is_homework:
         yield counted(schedule.time_limit_s // 60, "minute")
     if not schedule.quiz.task:
         points = corrections.describe_points(schedule)

@@ -1,4 +1,4 @@
-"""Grading an item of a class's plan. A graded item is a `QuizSchedule` like any other, so sections,
+"""Making an item of a class's plan homework or an exam. Either is a `QuizSchedule`, so sections,
 extensions, accommodations and the gradebook need nothing of their own for it.
 
 Every function that changes something raises Refused, and locks the class before the schedule.
@@ -19,8 +19,9 @@ from academy.gradebook import cell_values, columns
 from academy.gradebook.models import Column
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import deadlines
+from academy.quizzes.homework import jobs as homework
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX, When
+from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX, Results
 from academy.quizzes.schedules import moved_dates, policy
 from academy.quizzes.schedules.placements import DATES
 from academy.site.refusals import Refused
@@ -31,30 +32,33 @@ from lessons.questions.registry import is_quick
 
 KEEP = ...
 POINTS = Decimal(100)
-WEIGHT = Decimal(1)
-QUIZ_RULES: dict[str, Any] = {"feedback_when": When.CLOSED}
-EXAM_RULES: dict[str, Any] = QUIZ_RULES | {"attempts_max": 1}
 # An exam's first time limit is a rule of thumb, which has not been measured with students.
 QUICK_QUESTION_S = 3 * 60
 SLOW_QUESTION_S = 20 * 60  # for one that needs an essay, a lab, an editor or the studio
 EXAM_S_MIN = 15 * 60
-# Anybody can run the same tests outside the class, so a limit or a delay would hide nothing.
-TASK_RULES: dict[str, Any] = {"attempts_max": None, "shuffle": False, "key_when": When.AT_ONCE}
-# Each attempt is dealt a new night or brief, and the best counts. Without a limit, a guess or a
-# classmate's design would be right at last.
-DEALT_RULES: dict[str, Any] = TASK_RULES | {"attempts_max": 2}
+HOMEWORK_RULES: dict[str, Any] = {"is_homework": True, "attempts_max": None, "shuffle": False}
+# Each attempt is dealt a new brief, and the best counts. Without a limit, a classmate's design
+# would be right at last. The judge tells its student the mark anyway.
+DEALT_RULES: dict[str, Any] = {"attempts_max": 2, "shuffle": False, "results": Results.AT_ONCE}
 
 
-def can_grade(line: Line) -> bool:
-    return line.kind == "quiz" or bool(task_quizzes.write_questions(line))
+def find_kind(line: Line) -> str:
+    """What it is once it counts: "homework" if students can practise it, or else "exam". Empty if
+    it cannot earn a mark.
+    """
+    if line.kind == "quiz":
+        return "exam" if Quiz.objects.filter(name=line.name, is_exam=True).exists() else "homework"
+    if line == task_quizzes.DEALT:
+        return "exam"
+    return "homework" if task_quizzes.write_questions(line) else ""
 
 
 @transaction.atomic
 def grade(
     school_class: SchoolClass, line: Line, *, due_at: datetime, opens_at: datetime | None = None
 ) -> QuizSchedule:
-    """A new schedule closes when it is due, because closing submits the work that a student has
-    saved and forgotten to submit. One that exists keeps its rules and marks, and is moved.
+    """A new schedule closes when it is due, so that missing work counts from then on. One that
+    exists keeps its rules and marks, and is moved.
     """
     school_class = members.lock_open(school_class.pk)
     name = task_quizzes.name_quiz(line)
@@ -68,11 +72,11 @@ def grade(
             "be graded."
         )
     dates = {"opens_at": opens_at, "due_at": due_at, "closes_at": due_at}
-    is_dealt = line.kind == "incident" or line == task_quizzes.DEALT
-    rules = (QUIZ_RULES if is_quiz else DEALT_RULES if is_dealt else TASK_RULES) | dates
     if quiz.is_exam:
-        rules |= EXAM_RULES | {"time_limit_s": choose_time_limit_s(quiz)}
-    return scheduling.set_quiz(school_class, quiz, rules=rules, points=POINTS, weight=WEIGHT)
+        rules = {"time_limit_s": choose_time_limit_s(quiz)}
+    else:
+        rules = DEALT_RULES if line == task_quizzes.DEALT else HOMEWORK_RULES
+    return scheduling.set_quiz(school_class, quiz, rules=rules | dates, points=POINTS)
 
 
 def find_schedule(school_class: SchoolClass, line: Line) -> QuizSchedule | None:
@@ -97,6 +101,7 @@ def restore(schedule: QuizSchedule, *, with_column: bool = True) -> QuizSchedule
         held.save(update_fields=["ungraded_at"])
         if with_column:
             columns.restore_column(cell_values.add_schedule(held))
+        homework.follow_rules(held)
     return held
 
 
@@ -123,6 +128,7 @@ def move(
     moved_dates.move_sections(held, before)
     deadlines.redate(held)
     cell_values.repost_quiz(held)
+    homework.follow_rules(held)
     return held
 
 

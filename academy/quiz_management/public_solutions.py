@@ -1,38 +1,18 @@
-"""The solutions that ship with the site: a warning for instructors, and comparisons with them."""
+"""The solutions that ship with the site: comparisons of answers with them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
-
-from django.db.models import Q
 
 from academy.quiz_management import code_similarity, design_similarity
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import Design, read_design
 from labs.exercises import registry, solutions
 from labs.studio import ladder, library
-from labs.studio.dealt import pools
-from lessons.models import Question, Quiz
 from lessons.questions import briefs
 from lessons.questions.model import Program
-from lessons.questions.programs import Programs
-from lessons.questions.registry import types
-
-WARNING = (
-    "The solutions of the built-in exercises and design briefs are public, because they come with "
-    "the site’s source code. The list of attempts points out close copies, but it can "
-    "miss a short solution or a redrawn design."
-)
-
-
-def describe_public_solutions(quizzes: Iterable[Quiz]) -> str:
-    """Empty unless one of the quizzes can ask for an exercise, a bug or a brief of the library."""
-    uids = {uid for quiz in quizzes for uid in quiz.uids}
-    is_program = Q(type__in=[name for name, kind in types().items() if isinstance(kind, Programs)])
-    is_brief = Q(current__spec__studio_brief__in=[*library.briefs(), pools.SLUG])
-    return WARNING if Question.objects.filter(is_program | is_brief, uid__in=uids).exists() else ""
 
 
 def compare_code(program: Program, fingerprint: code_similarity.Fingerprint) -> int:

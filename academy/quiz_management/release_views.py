@@ -11,17 +11,18 @@ from typing import NamedTuple
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
 from academy.classes.gates import require_instructor_of_open_class
+from academy.formats.plurals import counted
 from academy.gradebook import grade_changes
 from academy.quiz_management import confirmations, releases
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.models.schedules import Mode, When
+from academy.quizzes.models.schedules import Mode
 from academy.site.refusals import Refused
 
 
@@ -41,20 +42,11 @@ STEPS = {
     ),
     "release": Step(
         partial(releases.release, shown=True),
-        "{quiz} is released{exceptions}.",
+        "{quiz} is released.{exceptions}",
         "Release solutions",
         "Those who have submitted will see the questions and their answers, and can pass them on.",
     ),
-    "dates": Step(
-        partial(releases.hold_results, holds=False),
-        "{quiz} now shows its results by date.",
-        "Show results by date",
-        "Students will see their questions after submitting, and the rest as the settings say.",
-    ),
-    "hold": Step(
-        partial(releases.hold_results, holds=True),
-        "{quiz} now gives only a receipt until you release it.",
-    ),
+    "omitted": Step(releases.release_omitted, "All solutions of {quiz} are released now."),
     "back": Step(
         partial(releases.release, shown=False),
         "The results of {quiz} are hidden again{until}. Students may have seen them already.",
@@ -68,8 +60,12 @@ STEPS = {
 def release(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     school_class = require_instructor_of_open_class(request, pk)
     held = schedule_of(school_class, schedule)
+    if held.is_homework:
+        raise Http404("Homework shows its results at once.")
     step = STEPS.get(request.POST.get("do", ""), STEPS["back"])
-    reveals = step.risk and (held.withholds_marks if step is STEPS["marks"] else held.is_sealed)
+    reveals = step.risk and (
+        held.withholds_marks if step is STEPS["marks"] else held.awaits_release
+    )
     if step.risk and not request.POST.get("sure"):
         turnout = releases.count_turnout(held)
         has_doubts = (
@@ -93,10 +89,12 @@ def release(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 
 
 def describe_success(step: Step, schedule: QuizSchedule) -> str:
-    names = {"score": "marks", "feedback": "feedback", "key": "key"}
-    never = [name for part, name in names.items() if schedule.get_when(part) == When.NEVER]
+    omitted = (
+        f" Another class is still to be asked {counted(len(schedule.omitted), 'private question')} "
+        "of it, so their feedback and keys are left out. Needs you offers them afterwards."
+    )
     return step.success.format(
         quiz=schedule.quiz,
-        exceptions=f", except {' and '.join(never)}" if never else "",
-        until="" if schedule.holds_results else " until their date",
+        exceptions=omitted if schedule.omitted else "",
+        until="" if schedule.awaits_release else " until their date",
     )

@@ -1,4 +1,4 @@
-"""Releases the results of a quiz or an exam, and finds out who has yet to sit it.
+"""Releases the results of an exam, and finds out who has yet to sit it.
 
 `quizzes.schedules.visibility` decides what each step shows. The functions that change a schedule
 raise Refused if its class is archived.
@@ -14,30 +14,52 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from academy.classes.models import SchoolClass
 from academy.gradebook import standings
-from academy.gradebook.standings import Stage
+from academy.gradebook.standings import Status
 from academy.quiz_management import scheduling
 from academy.quizzes.marking import waiting_answers
 from academy.quizzes.models import OVER, Attempt, Mode, QuizSchedule
-from academy.quizzes.models.schedules import FixedKeys, When
-from academy.quizzes.schedules import policy
-from academy.site.refusals import Refused
+from academy.quizzes.models.schedules import Results
+from academy.quizzes.schedules import policy, rule_warnings
 from labs import clock
 
-DELAY_MAX = timedelta(days=7)  # of fixed keys, before instructors are offered a release
+DELAY_MAX = timedelta(days=7)  # after the closing, before instructors are offered a release
 
 
 @transaction.atomic
 def release(schedule: QuizSchedule, shown: bool) -> QuizSchedule:
-    """Shows everything that waits for a date or for a release, or hides it all again."""
+    """Shows everything or hides it all again. It leaves out the solutions of the private questions
+    that another class is still to be asked, unless the students can see them already.
+    """
     held = scheduling.lock(schedule)
     if not shown:
         held.released_at = held.marks_released_at = None
     elif held.released_at is None:
+        if not policy.of_whole_class([held])[held.pk].shows("key", policy.now()):
+            held.omitted = rule_warnings.list_asked_elsewhere(held, policy.now())
         held.released_at = policy.now()
     elif held.mode == Mode.PAPER:  # the solutions keep their first time, for `exposures`
         held.marks_released_at = policy.now()
-    held.save(update_fields=["released_at", "marks_released_at"])
+    held.save(update_fields=["released_at", "marks_released_at", "omitted"])
     return held
+
+
+@transaction.atomic
+def release_omitted(schedule: QuizSchedule) -> QuizSchedule:
+    held = scheduling.lock(schedule)
+    held.omitted = []
+    held.save(update_fields=["omitted"])
+    return held
+
+
+def list_completable(school_class: SchoolClass) -> list[QuizSchedule]:
+    """The exams whose omitted solutions no other class is still to be asked."""
+    exams = school_class.quiz_schedules.exclude(omitted=[]).select_related("quiz")
+    return [
+        exam
+        for exam in exams
+        if not exam.awaits_release
+        and {*exam.omitted}.isdisjoint(rule_warnings.list_asked_elsewhere(exam, policy.now()))
+    ]
 
 
 @transaction.atomic
@@ -49,8 +71,6 @@ def release_marks(schedule: QuizSchedule) -> QuizSchedule:
     """
     held = scheduling.lock(schedule)
     is_paper = held.mode == Mode.PAPER
-    if not (held.holds_results or (is_paper and shows_totals(held))):
-        raise Refused(f"{held.quiz} shows its marks by its own rules.")
     if is_paper or held.marks_released_at is None:
         held.marks_released_at = policy.now()
     held.save(update_fields=["marks_released_at"])
@@ -70,18 +90,6 @@ def list_unmarked_papers(schedule: QuizSchedule) -> list[str]:
     papers = standings.find_unmarked_papers(schedule.school_class, [schedule], users)
     names = [student.name for student in students if (schedule.pk, student.user_id) in papers]
     return names if len(names) < len(students) else []
-
-
-@transaction.atomic
-def hold_results(schedule: QuizSchedule, holds: bool) -> QuizSchedule:
-    """Switches an exam between waiting for a release and showing its results by date."""
-    held = scheduling.lock(schedule)
-    if holds and not held.quiz.is_exam:
-        raise Refused("Only an exam can hold its results. Change the rules of this quiz instead.")
-    if held.holds_results != holds:
-        held.holds_results, held.released_at, held.marks_released_at = holds, None, None
-        held.save(update_fields=["holds_results", "released_at", "marks_released_at"])
-    return held
 
 
 @dataclass(slots=True, kw_only=True)
@@ -122,14 +130,14 @@ def count_turnout(schedule: QuizSchedule) -> Turnout:
     turnout, waiting = Turnout(schedule=schedule), waiting_answers.find(schedule)
     late, displaced = waiting.late_user_ids, waiting.displaced_user_ids
     for standing in standings.load_standings(schedule):
-        name, stage = standing.enrolment.name, standing.stage
-        if stage is Stage.WRITING:
+        name, status = standing.enrolment.name, standing.status
+        if status is Status.WRITING:
             turnout.writing.append(name)
         elif standing.may_still_sit:
             turnout.expected.append(name)
-        elif stage is Stage.ABSENT:
+        elif status is Status.MISSED:
             turnout.absent.append(name)
-        elif stage is Stage.FINISHED:
+        elif status is Status.DONE:
             turnout.finished += 1
             if standing.is_unmarked:
                 turnout.unmarked.append(name)
@@ -147,7 +155,8 @@ def count_turnout(schedule: QuizSchedule) -> Turnout:
 def select_unreleased() -> QuerySet[QuizSchedule]:
     """The exams of open classes whose students do not have their marks yet."""
     return QuizSchedule.objects.filter(
-        holds_results=True,
+        results=Results.RELEASE,
+        is_homework=False,
         released_at=None,
         marks_released_at=None,
         ungraded_at=None,
@@ -156,7 +165,7 @@ def select_unreleased() -> QuerySet[QuizSchedule]:
 
 
 def list_stalled(school_class: SchoolClass) -> list[tuple[QuizSchedule, datetime | None]]:
-    """The quizzes whose answers wait for a closing that is not set, or have waited for a week
+    """The exams whose solutions wait for a closing that is not set, or have waited for a week
     since the class's, each with the moment at which they would come out.
     """
     now = policy.now()
@@ -165,17 +174,17 @@ def list_stalled(school_class: SchoolClass) -> list[tuple[QuizSchedule, datetime
     )
     schedules = school_class.quiz_schedules.filter(
         Exists(submitted),
-        Q(closes_at=None) | Q(closes_at__lte=now - DELAY_MAX, fixed_keys__gt=FixedKeys.NONE),
+        Q(closes_at=None) | Q(closes_at__lte=now - DELAY_MAX),
         Q(due_at=None) | Q(due_at__lte=now),
-        ~Q(key_when__in=(When.NEVER, When.RELEASED)),
-        holds_results=False,
+        ~Q(results=Results.RELEASE),
+        is_homework=False,
         released_at=None,
         ungraded_at=None,
         school_class__archived_at=None,
     ).select_related("quiz")
     rules = policy.of_whole_class(schedules)
     return [
-        (one, rules[one.pk].keys_at) for one in schedules if not rules[one.pk].shows("key", now)
+        (one, rules[one.pk].ends_at) for one in schedules if not rules[one.pk].shows("key", now)
     ]
 
 

@@ -17,11 +17,12 @@ from typing import Any
 from django.db import IntegrityError, transaction
 
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.gradebook import cell_values, paper_marks
+from academy.gradebook import categories, cell_values, paper_marks
 from academy.gradebook.models import Column
 from academy.quizzes.attempts import deadlines
+from academy.quizzes.homework import jobs as homework
 from academy.quizzes.models import Attempt, Mode, PolicyOverride, QuizSchedule, State
-from academy.quizzes.schedules import disclosures, moved_dates, placements, policy, stand_ins
+from academy.quizzes.schedules import disclosures, kept_questions, moved_dates, placements, policy
 from academy.site.refusals import Refused
 from lessons.models import Quiz
 
@@ -38,25 +39,25 @@ def set_quiz(
     *,
     rules: Mapping[str, Any],
     points: Decimal,
-    weight: Decimal,
+    weight: Decimal | None = None,
 ) -> QuizSchedule:
-    """A quiz for a class, with its column in the gradebook. `rules`: fields of the schedule. Raises
-    Refused.
+    """Homework or an exam for a class, with its column in the gradebook. `rules`: fields of the
+    schedule. Raises Refused.
     """
     check_open(school_class)
     if not quiz.can_be_set:
         raise Refused(f"No published lesson contains {quiz} any more, so it cannot be set.")
     schedule = QuizSchedule(school_class=school_class, quiz=quiz, **rules)
-    schedule.holds_results = rules.get("holds_results", quiz.is_exam)
-    stand_ins.settle_questions(schedule)
-    schedule.attempts_max = rules.get("attempts_max", stand_ins.choose_attempts(schedule))
+    schedule.fixed_keys = kept_questions.find_fixed_keys(schedule)
     check(schedule)
     try:
         with transaction.atomic():
             schedule.save()
     except IntegrityError as error:
         raise Refused(f"{quiz} is already set for this class. Change its rules instead.") from error
-    weigh(cell_values.add_schedule(schedule), points, weight)
+    column = cell_values.add_schedule(schedule)
+    weigh(column, points, categories.choose_weight(column) if weight is None else weight)
+    homework.follow_rules(schedule)
     if attempts_at(schedule):  # it was set before, and somebody began while it was taken away
         deadlines.redate(schedule)
         cell_values.repost_quiz(schedule)
@@ -71,13 +72,15 @@ def change(
     held = lock(schedule)
     check_mode(held, rules.get("mode", held.mode))
     before = {name: getattr(held, name) for name in COUNTS}
-    dates = moved_dates.read_dates(held)
+    dates, column = moved_dates.read_dates(held), cell_values.add_schedule(held)
+    follows_minutes = weight == column.weight == categories.count_minutes(held)
     for name, value in rules.items():
         setattr(held, name, value)
     check(held)
     held.save()
     has_moved_sections = moved_dates.move_sections(held, dates)
-    column = cell_values.add_schedule(held)
+    if follows_minutes and not held.is_homework:
+        weight = categories.count_minutes(held)
     counts = column.points != points or any(
         getattr(held, name) != value for name, value in before.items()
     )
@@ -88,6 +91,7 @@ def change(
         attempts.exclude(device="").update(device="")
     if counts or has_moved_sections:
         cell_values.repost_quiz(held)
+    homework.follow_rules(held)
     return held
 
 
@@ -98,7 +102,7 @@ def remove(schedule: QuizSchedule) -> None:
     if made := attempts_at(held):
         raise Refused(
             f"{made} attempt{'s were' if made > 1 else ' was'} begun at {held.quiz}, so the "
-            f"{held.quiz.noun} and its answers are kept. To end it, set “Closes” to a time in the "
+            f"{held.noun} and its answers are kept. To end it, set “Closes” to a time in the "
             "past."
         )
     check_mode(held, Mode.TAKE_HOME)
@@ -148,6 +152,7 @@ def override(
     made.save()
     deadlines.redate(held, user)
     cell_values.repost_quiz(held, user)
+    homework.follow_rules(held, [user.pk])
     cell_values.record_extension(
         cell_values.add_schedule(held),
         user,

@@ -19,6 +19,7 @@ urlpatterns = [
     path("<int:pk>/quizzes/<int:schedule>/", views.change, name="change"),
     path("<int:pk>/quizzes/<int:schedule>/release/", release_views.release, name="release"),
     path("<int:pk>/quizzes/<int:schedule>/content/", content_views.show_content, name="content"),
+    path("<int:pk>/quizzes/<int:schedule>/changes/", content_views.offer_changes, name="changes"),
     path("<int:pk>/quizzes/<int:schedule>/open/", views.open_assessment, name="assessment"),
     path("<int:pk>/quizzes/<int:schedule>/results/", result_views.show_results, name="results"),
     path("<int:pk>/quizzes/<int:schedule>/curve/", result_views.change_curve, name="curve"),

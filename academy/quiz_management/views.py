@@ -21,7 +21,6 @@ from academy.gradebook import grade_changes, lifting, standings
 from academy.quiz_management import frame, overview, scheduling
 from academy.quiz_management.actions.sittings import ChangeRules, RemoveRules
 from academy.quiz_management.forms import ScheduleForm, list_lessons_with_untitled
-from academy.quiz_management.public_solutions import describe_public_solutions
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
@@ -36,9 +35,7 @@ def schedule_of(school_class: SchoolClass, pk: int) -> QuizSchedule:
 
 def warn(request: HttpRequest, schedule: QuizSchedule, notes: list[str]) -> None:
     at = policy.now()
-    found = [*notes, *rule_warnings.of(schedule, at), rule_warnings.hides_feedback(schedule, at)]
-    found.append(describe_public_solutions([schedule.quiz]))
-    for note in filter(None, found):
+    for note in (*notes, *rule_warnings.of(schedule, at)):
         messages.warning(request, note)
 
 
@@ -53,7 +50,7 @@ def quizzes(request: HttpRequest, pk: int) -> HttpResponse:
         "class": found,
         "may": may,
         "drafts": drafts if may.manage else (),
-        "sets": sorted(sets, key=lambda one: not one.schedule.quiz.is_exam),
+        "sets": sorted(sets, key=lambda one: one.schedule.is_homework),
         "students": overview.students(found).count(),
     }
     return render(request, "assessments/list.html", page)
@@ -70,16 +67,22 @@ def open_assessment(request: HttpRequest, pk: int, schedule: int) -> HttpRespons
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 def set_quiz(request: HttpRequest, pk: int) -> HttpResponse:
-    """One more."""
+    """Homework, or with `?kind=exam` a lesson's quiz as an exam."""
     found = require_instructor_of_open_class(request, pk)
-    form = ScheduleForm(found, request.POST or None, quiz=request.GET.get("quiz", ""))
+    is_homework, chosen = request.GET.get("kind") != "exam", request.GET.get("quiz", "")
+    form = ScheduleForm(found, request.POST or None, quiz=chosen, is_homework=is_homework)
+    quiz = form.quizzes.get(request.POST.get("quiz", chosen))
+    if quiz and not (is_homework or quiz.is_exam):
+        return redirect("exams:from_quiz", pk, quiz.name)
+    if not (is_homework or quiz or form.is_bound):
+        return render(request, "assessments/choose_quiz.html", {"class": found, "form": form})
     if request.method == "POST" and form.is_valid():
         data = form.cleaned_data
         try:
-            with grade_changes.review(request, found, title="Set the quiz"):
+            with grade_changes.review(request, found, title="Set it"):
                 made = scheduling.set_quiz(
                     found,
-                    form.quizzes[data["quiz"]],
+                    form.find_quiz(),
                     rules=form.rules(),
                     points=data["points"],
                     weight=data["weight"],
@@ -89,7 +92,9 @@ def set_quiz(request: HttpRequest, pk: int) -> HttpResponse:
         else:
             category = made.column.category
             counts = f" It counts in the category {category}." if category else ""
-            messages.success(request, f"Set {made.quiz} for this class.{counts}")
+            messages.success(
+                request, f"Set {made.quiz} as {'homework' if is_homework else 'an exam'}.{counts}"
+            )
             warn(request, made, form.notes)
             return redirect("quiz_management:quizzes", pk)
     return rules_page(request, found, form)
@@ -121,8 +126,7 @@ def change(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
                 request,
                 f"Saved the settings of {held.quiz}.{reached(before, scheduling.running(made))}",
             )
-            hidden = rule_warnings.hides_feedback(made, policy.now())
-            for note in filter(None, [*form.notes, hidden]):
+            for note in form.notes:
                 messages.warning(request, note)
             return redirect("quiz_management:change", pk, schedule)
     return rules_page(request, found, form, held)
@@ -146,16 +150,15 @@ def rules_page(
         "class": found,
         "form": form,
         "schedule": held,
-        "none_left": held is None and not form.quizzes,
+        "none_left": held is None and not form.has_choices,
         "with_untitled": [] if held else list_lessons_with_untitled(request.user),
     }
     if held is not None:
-        cautions = [*rule_warnings.of(held, policy.now()), describe_public_solutions([held.quiz])]
         page |= {
             "rules": policy.of_schedule(held, None),
             "made": scheduling.attempts_at(held),
             "running": scheduling.running(held),
-            "cautions": [text for text in cautions if text],
+            "cautions": rule_warnings.of(held, policy.now()),
         }
     return render(request, "assessments/settings.html", page, status=422 if form.errors else 200)
 

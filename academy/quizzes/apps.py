@@ -1,7 +1,7 @@
 from django.apps import AppConfig
 from django.db.models.signals import post_save, pre_save
 
-from academy.classes.signals import sections_changing
+from academy.classes.signals import enrolled, rules_changed, sections_changing
 from academy.quizzes import signals
 
 
@@ -11,30 +11,39 @@ class QuizzesConfig(AppConfig):
 
     def ready(self) -> None:
         # These need the models. Importing `requests` registers the job of a regrade.
+        from academy.accounts.guests import adopted
         from academy.quizzes import tasks
         from academy.quizzes.attempts import changes
+        from academy.quizzes.homework import jobs as homework
         from academy.quizzes.marking import jobs, own_work
         from academy.quizzes.preparation import demand
         from academy.quizzes.regrades import enforcement, requests  # noqa: F401
         from academy.quizzes.schedules import (
             closed_work,
             disclosures,
-            embargoes,
             kept_questions,
-            stand_ins,
         )
-        from lessons.item_bank.question_store import questions_changed, versions_changing
-        from lessons.models import Quiz
+        from labs.runs.progress import challenge_passed
+        from lessons.item_bank.question_store import (
+            questions_changed,
+            slots_changing,
+            versions_changing,
+        )
 
-        pre_save.connect(embargoes.remember, sender=Quiz)
         pre_save.connect(disclosures.record_before_unarchiving, sender="classes.SchoolClass")
-        versions_changing.connect(kept_questions.follow_changes)
-        questions_changed.connect(stand_ins.follow_questions)
+        versions_changing.connect(kept_questions.keep_versions)
+        slots_changing.connect(kept_questions.keep_slots)
+        questions_changed.connect(kept_questions.refresh_fixed_keys)
         post_save.connect(demand.prepare_schedule, sender="quizzes.QuizSchedule")
         post_save.connect(changes.announce_notice, sender="quizzes.Notice")
         sections_changing.connect(closed_work.keep_closed)
         signals.marks_wanted.connect(jobs.enqueue)
         signals.marked.connect(own_work.handle_marked)
+        signals.marked.connect(homework.follow_marks)
+        challenge_passed.connect(homework.follow_pass)
+        enrolled.connect(homework.follow_enrolment)
+        adopted.connect(homework.follow_adoption)
+        rules_changed.connect(homework.follow_placement)
         signals.answers_marked.connect(enforcement.prepare_marks)
         signals.settling.connect(enforcement.enforce_rules)
         signals.verdict_wanted.connect(tasks.ask_to_verify)

@@ -33,3 +33,7 @@ settling = Signal()
 # `schedule`: a receiver returns the students whose grade for it does not follow their marks, as a
 # sentence that says why for each user's id.
 overrides_wanted = Signal()
+
+
+# `item` is the copy of a homework's result. `work` is the item or the night that it was made from.
+work_copied = Signal()

@@ -2,6 +2,7 @@ from django.urls import path
 
 from academy.quizzes.inline.views import answer_question
 from academy.quizzes.pages import (
+    assignments,
     attempts,
     checks,
     clock,
@@ -21,6 +22,7 @@ urlpatterns = [
     path("classes/<int:pk>/waiting/room/", door.enter_class, name="enter_class"),
     path("quizzes/<slug:name>/", quizzes.quiz, name="quiz"),
     path("quizzes/<slug:name>/begin/", quizzes.begin, name="begin"),
+    path("quizzes/<slug:name>/note/", assignments.show_note, name="note"),
     path("quizzes/<slug:name>/<int:slot>/", answer_question, name="inline"),
     path("attempts/<uuid:pk>/", attempts.attempt, name="attempt"),
     path("attempts/<uuid:pk>/status/", attempts.status, name="status"),

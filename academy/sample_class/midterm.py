@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 
 from academy.classes.models import SchoolClass
-from academy.exams import scope, setting
+from academy.exams import scope
 from academy.exams.models import make_slot
 from academy.planning.terms import TermWeek
 from academy.quiz_management import exam_names, graded_items, scheduling
@@ -55,9 +55,8 @@ def set_midterm(sample: SchoolClass, week: TermWeek) -> None:
     scheduling.set_quiz(
         sample,
         quiz,
-        rules={**setting.RULES, **dates, "time_limit_s": 60 * MINUTES, "shuffle": False},
+        rules={**dates, "time_limit_s": 60 * MINUTES, "shuffle": False},
         points=graded_items.POINTS,
-        weight=graded_items.WEIGHT,
     )
 
 

@@ -19,13 +19,13 @@ QUIZZES_PAST = 3
 def plan_term(sample: SchoolClass, first_day: date) -> None:
     term = editing.start(sample, list_routes().get(DEFAULT), first_day, WEEKS)
     past, coming = term.weeks[:WEEKS_PAST], term.weeks[WEEKS_PAST:]
-    # Simulated students read and take graded quizzes. Any other work would be overdue for all.
+    # Simulated students read and do quizzes as homework. Any other work would be overdue for all.
     tasks = [entry.key for week in past for entry in week.entries if entry.kind != "page"]
     graded = choose_quizzes(past[:-1])[-QUIZZES_PAST:] + choose_quizzes(coming)[:1]
     with Clock(past[0].starts_at - timedelta(days=1)).instead():
         editing.set_status(sample, tasks, "optional")
         if graded:
-            editing.set_status(sample, graded, "graded")
+            editing.set_status(sample, graded, "homework")
         midterm.set_midterm(sample, past[-1])
     sample.quiz_schedules.update(created_at=past[0].starts_at)
 

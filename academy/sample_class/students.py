@@ -6,16 +6,19 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from decimal import Decimal
+from functools import cached_property
 from random import Random
 from typing import Any
 
 from academy.accounts.models import User
 from academy.classes.admission import enrolling, new_enrolment
 from academy.classes.models import JoinMethod
-from academy.insight.simulation.students import Sitting, Student
+from academy.insight.simulation.students import Clock, Sitting, Student
 from academy.planning.terms import Term, TermWeek
+from academy.quizzes.attempts import lifecycle
+from academy.quizzes.homework import jobs as homework
 from academy.quizzes.marking import interventions
-from academy.quizzes.models import Attempt
+from academy.quizzes.models import Attempt, QuizSchedule
 from academy.sample_class import midterm
 from academy.sample_class.plan import WEEKS_PAST
 from lessons.item_bank import question_store
@@ -45,8 +48,25 @@ class SampleStudent(Student):
 
 
 class PastSitting(Sitting):
+    """Homework is practised, and then copied to the class."""
+
+    @cached_property
+    def schedule(self) -> QuizSchedule:
+        return self.school_class.quiz_schedules.get(quiz=self.quiz)
+
+    def begin_attempt(self) -> Attempt:
+        school_class = None if self.schedule.is_homework else self.school_class
+        return lifecycle.begin(self.user, self.quiz, school_class)
+
+    def take(self) -> Attempt:
+        attempt = super().take()
+        if self.schedule.is_homework and attempt.submitted_at:
+            with Clock(attempt.submitted_at).instead():
+                homework.collect(self.schedule, self.user.pk)
+        return attempt
+
     def begins(self) -> datetime:
-        schedule = self.school_class.quiz_schedules.get(quiz=self.quiz)
+        schedule = self.schedule
         rng = self.student.rng("begins", self.quiz.title)
         if schedule.opens_at:
             return schedule.opens_at + timedelta(minutes=rng.uniform(0, 4))

@@ -9,7 +9,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.db import transaction
-from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.http import content_disposition_header
 from django.utils.text import slugify
@@ -76,7 +76,7 @@ def import_file(request: HttpRequest) -> HttpResponse:
     except Refused as refused:
         raise Refused(f"{sent!s:.80} was not imported. {refused}") from refused
     slug = request.POST.get("brief", "")[:40] or found.slug or FREE_PLAY.slug
-    if why := briefs.why_private(request.user, slug):
+    if why := briefs.why_limited(request.user, slug):
         raise Refused(f"{why} {briefs.NOT_PASSED_ON}")
     made = drafts.create(ensure_user(request), name, slug, found.drawing, estimate=found.estimate)
     for note in found.notes:
@@ -98,7 +98,7 @@ def export(request: HttpRequest, workspace: Workspace) -> HttpResponse:
 @in_workspace
 @tells_refusal
 def copy(request: HttpRequest, workspace: Workspace) -> HttpResponse:
-    workspace.check_no_embargo()
+    workspace.check_not_private()
     design, user = workspace.design, ensure_user(request)
     name = workspace.task.brief.title if design.item else design.name
     estimate = design.estimate if workspace.is_own else {}
@@ -193,9 +193,26 @@ def judge(request: HttpRequest, workspace: Workspace) -> HttpResponse:
             requests.cancel(Judgement.objects.filter(design=workspace.design))
         else:
             workspace.check_changeable()
-            ask = judgements.ask_for_advice if "advise" in request.POST else judgements.ask
-            ask(workspace)
+            if "advise" in request.POST:
+                judgements.ask_for_advice(workspace, is_confirmed="sure" in request.POST)
+            else:
+                judgements.ask(workspace)
     except Refused as refused:
         refusal = str(refused)
-    page = views.judgement_context(workspace) | {"refusal": refusal}
+    page = views.judgement_context(workspace) | {
+        "refusal": refusal,
+        "asks_first": refusal == judgements.HALVES,
+    }
     return render(request, "studio/parts/judgement.html", page)
+
+
+@require_POST
+@in_workspace
+def show_moves(request: HttpRequest, workspace: Workspace) -> HttpResponse:
+    """A chapter's last hint, which names the moves. In open homework, it first asks for `sure`."""
+    chapter = workspace.task.brief.chapter
+    if not (chapter and chapter.hints and workspace.can_change) or workspace.why_limited:
+        raise Http404("There is no such hint.")
+    is_given = workspace.grant_help(is_confirmed="sure" in request.POST)
+    page = {"workspace": workspace, "hint": chapter.hints[-1] if is_given else ""}
+    return render(request, "studio/chapters/moves.html", page)

@@ -8,10 +8,10 @@ class StudioConfig(AppConfig):
         # These need the models. Importing `jobs` registers its kind of job.
         from academy.accounts.guests import adopted
         from academy.classes.signals import dropped
+        from academy.quizzes.homework.results import SOURCES, Source
         from academy.quizzes.marking.judges import JUDGES
-        from academy.quizzes.pages.assignments import PRACTICE_WORK
         from academy.quizzes.signals import reopened, result_out
-        from academy.studio import gallery_entries, jobs, judgements, passes, workspaces  # noqa: F401
+        from academy.studio import gallery_entries, homework, jobs, judgements, passes, workspaces
         from academy.studio.chapters import designs
 
         adopted.connect(designs.demote_duplicates)
@@ -19,4 +19,5 @@ class StudioConfig(AppConfig):
         reopened.connect(workspaces.move_to_reopened)
         result_out.connect(passes.record_answers)
         JUDGES["studio_brief"] = judgements.verdict_for_mark
-        PRACTICE_WORK["brief"] = workspaces.find_practice
+        jobs.judged.connect(homework.record_verdict)
+        SOURCES["brief"] = Source(homework.select_users, homework.list_designs)

@@ -16,8 +16,8 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from django_htmx.http import HttpResponseClientRefresh
 
 from academy.classes.gates import require_member_or_admin
-from academy.quizzes.schedules import disclosures
-from academy.studio import board, briefs, gallery_entries
+from academy.quizzes.schedules import visibility
+from academy.studio import board, briefs, gallery_entries, passes
 from academy.studio.models import Exhibit
 from academy.studio.views import task_or_404
 from labs import runs
@@ -27,6 +27,8 @@ from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import read_design
 from labs.models import Run
 from labs.studio.judge import SEEDS
+from lessons.content.route_lines import Line
+from lessons.item_bank.task_quizzes import name_quiz
 
 
 def class_context(request: HttpRequest, pk: int) -> dict[str, Any]:
@@ -36,11 +38,21 @@ def class_context(request: HttpRequest, pk: int) -> dict[str, Any]:
 
 def gallery_context(request: HttpRequest, pk: int, slug: str) -> dict[str, Any]:
     page, brief = class_context(request, pk), task_or_404(request, slug).brief
-    embargo = briefs.why_gallery_is_closed(request.user, page["class"], slug)
-    entries = [] if embargo else gallery_entries.entries(page["class"], brief)
-    if any(entry.exhibit.user_id != request.user.pk for entry in entries):
-        disclosures.record_reading(request.user, [f"brief {slug}"])
-    return page | {"brief": brief.public(), "embargo": embargo, "entries": entries, "seeds": SEEDS}
+    why_closed = briefs.why_limited(request.user, slug) or why_pass_first(request.user, slug)
+    entries = [] if why_closed else gallery_entries.entries(page["class"], brief)
+    return page | {
+        "brief": brief.public(),
+        "why_closed": why_closed,
+        "entries": entries,
+        "seeds": SEEDS,
+    }
+
+
+def why_pass_first(user: Any, slug: str) -> str:
+    is_homework = visibility.list_open_homework(user, name_quiz(Line("brief", slug)))
+    if is_homework and passes.find(user, slug) is None:
+        return "This brief is your homework, so its gallery opens when your design has passed."
+    return ""
 
 
 @login_required

@@ -15,7 +15,6 @@ from academy.judging import requests
 from academy.judging.models import State
 from academy.quizzes.models import AttemptItem
 from academy.site.refusals import Refused
-from academy.studio import briefs
 from academy.studio.chapters.gains import find_start_percent
 from academy.studio.models import Judgement
 from academy.studio.workspaces import Workspace
@@ -25,6 +24,8 @@ from labs.engine.definition import ENGINE_VERSION
 from labs.studio.judge import SEEDS, VERSION
 from lessons.questions.briefs import brief_of, deals_briefs, has_brief
 from lessons.questions.model import Question
+
+HALVES = "This is your homework, so a remedy halves what it earns from now on."
 
 
 def conditions(brief: Brief) -> str:
@@ -45,7 +46,7 @@ def newest(workspace: Workspace) -> Judgement | None:
 
 def covers(judged: dict[str, Any], brief: Brief) -> bool:
     """Whether a judgement of the first brief may be shown for the second. One with hidden
-    scenarios would give an embargoed brief away, and one without says too little of an open brief.
+    scenarios would give a limited brief away, and one without says too little of an open brief.
     """
     had_hidden_days = any(day["hidden"] for day in judged["days"])
     return judged["slug"] == brief.slug and had_hidden_days == any(day.hidden for day in brief.days)
@@ -76,28 +77,20 @@ def list_doubtful(earlier: Judgement | None, brief: Brief) -> list[str]:
 
 
 @transaction.atomic
-def ask_for_advice(workspace: Workspace) -> None:
+def ask_for_advice(workspace: Workspace, *, is_confirmed: bool = False) -> None:
     """Opens the judgement again, unless it has its advice or is at work on it. Raises Refused."""
     requests.lock_user(workspace.user.pk)
     found = newest(workspace)
     if not (found and found.verdict.get("days") and is_current(found, workspace)):
         raise Refused("Ask the judge for a verdict on this drawing first.")
-    if is_remedy_withheld(found, workspace):
-        raise Refused("The judge suggests no remedy while it would solve a graded brief.")
+    if workspace.why_private:
+        raise Refused("The judge suggests no remedy in an exam.")
+    is_remedy = found.verdict.get("mark_percent") != 100
+    if is_remedy and not workspace.grant_help(is_confirmed=is_confirmed):
+        raise Refused(HALVES)
     if not found.is_open and not found.advice:
         found.state = State.WAITING
         requests.ask(found)
-
-
-def is_remedy_withheld(judgement: Judgement, workspace: Workspace) -> bool:
-    """A remedy is a whole solution, which would earn the mark for the student. For a chapter of the
-    shop, it also solves the earlier ones.
-    """
-    if workspace.is_dealt:
-        return True
-    if judgement.verdict.get("met") is not False:
-        return False
-    return bool(briefs.list_withheld(workspace.user, briefs.list_answered(workspace.design.slug)))
 
 
 def is_current(judgement: Judgement, workspace: Workspace) -> bool:

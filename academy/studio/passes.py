@@ -16,7 +16,7 @@ from labs.studio.dealt import pools
 
 
 def find(user: Any, slug: str) -> FirstPass | None:
-    """Ask `briefs.why_embargoed` before you show its drawing or its verdict."""
+    """Ask `briefs.why_limited` before you show its drawing or its verdict."""
     return FirstPass.objects.filter(user=user.pk, slug=slug).first()
 
 
@@ -26,7 +26,7 @@ def list_passed(user: Any) -> set[str]:
 
 
 def record(judgement: Judgement, verdict: dict[str, Any]) -> None:
-    """A pass needs the full mark on all scenarios, so a verdict under embargo gives none. The
+    """A pass needs the full mark on all scenarios, so a verdict on a limited brief gives none. The
     verdict for a mark waits for `record_answers`, and a dealt answer stays in its attempt.
     """
     design = judgement.design

@@ -18,6 +18,7 @@ changing = [
     path("save/", board.save),
     path("estimate/", actions.estimate),
     path("judge/", actions.judge),
+    path("moves/", actions.show_moves, name="moves"),
     path("judgement/", views.judgement),
     path("watch/", watching.of_design),
     path("change/", clients.change),

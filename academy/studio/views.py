@@ -71,15 +71,12 @@ def opening(story: str) -> str:
 @never_cache
 def brief(request: HttpRequest, slug: str) -> HttpResponse:
     task = task_or_404(request, slug)
-    if graded := assignments.divert(request, "brief", slug):
-        return graded
     if task.brief.chapter:
         return chapter_pages.show_opening(request, task.brief)
     page = {
         "task": task,
         "designs": listed(request.user, {slug: task}, slug=slug, item=None),
-        "embargo": briefs.why_embargoed(request.user, slug),
-        "why_private": briefs.why_private(request.user, slug),
+        "why_limited": briefs.why_limited(request.user, slug),
     }
     return render(request, "studio/brief.html", page)
 
@@ -87,7 +84,7 @@ def brief(request: HttpRequest, slug: str) -> HttpResponse:
 def task_or_404(request: HttpRequest, slug: str) -> briefs.Task:
     if task := briefs.find(request.user, slug):
         return task
-    raise Http404("There is no such brief, or a class takes it for marks.")
+    raise Http404("There is no such brief.")
 
 
 def listed(user: Any, tasks: dict[str, briefs.Task], **only: Any) -> list[tuple[Any, ...]]:
@@ -160,7 +157,6 @@ def judgement_context(workspace: Workspace) -> dict[str, Any]:
         "workspace": workspace,
         "judgement": found,
         "by_earlier_rules": is_earlier,
-        "is_remedy_withheld": found and judgements.is_remedy_withheld(found, workspace),
     }
 
 
@@ -168,4 +164,10 @@ def judgement_context(workspace: Workspace) -> dict[str, Any]:
 @in_workspace
 def judgement(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     """The place in the queue, the progress or the verdict. It asks again while there is none."""
-    return render(request, "studio/parts/judgement.html", judgement_context(workspace))
+    page = judgement_context(workspace)
+    response = render(request, "studio/parts/judgement.html", page)
+    return (
+        assignments.announce_result(response)
+        if page["judgement"] and not page["judgement"].is_open
+        else response
+    )

@@ -31,7 +31,7 @@ from labs.catalog.studio.design import read, read_design
 from labs.models import Run
 from labs.places import Kind, Place
 from labs.studio.judge import as_judged
-from lessons.questions.briefs import deals_briefs, has_brief
+from lessons.questions.briefs import deals_briefs
 
 NO_SUCH_DAY = "The verdict has no such missed scenario."
 
@@ -70,8 +70,8 @@ def of_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     marked_by = row.grade.question_version
     version = item.question_version if deals_briefs(marked_by) else marked_by
     brief = briefs.asked_by(version, item.dealt).brief
-    if not has_brief(item.dealt) and (why := briefs.why_embargoed(request.user, brief.slug)):
-        messages.error(request, f"{why} You can watch this run when that is over.")
+    if briefs.why_limited(request.user, brief.slug) == briefs.IN_EXAM:
+        messages.error(request, f"{briefs.IN_EXAM} You can watch this run when that is over.")
         return redirect(back)
     return watch(request, row.final.answer, brief, row.grade.facts["verdict"], "answer", back)
 

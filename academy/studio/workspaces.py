@@ -14,8 +14,8 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 
 from academy.classes.access import access, is_somebody
+from academy.quizzes.homework import help
 from academy.quizzes.models import OVER, AttemptItem, State
-from academy.quizzes.pages.assignments import Work
 from academy.quizzes.pages.lost_session import LoginNeeded
 from academy.quizzes.schedules import visibility
 from academy.site.refusals import Refused
@@ -29,6 +29,8 @@ from labs.catalog.studio.free_play import FREE_PLAY
 from labs.places import Kind, Place
 from labs.runs import copies
 from labs.studio import library
+from lessons.content.route_lines import Line
+from lessons.item_bank.task_quizzes import name_quiz
 from lessons.questions.briefs import has_brief
 
 View = Callable[..., HttpResponse]
@@ -43,7 +45,7 @@ class Workspace:
 
     @cached_property
     def task(self) -> briefs.Task:
-        """Free play stands in for a brief that is withdrawn or under embargo."""
+        """Free play stands in for a brief that is withdrawn or private."""
         if self.design.brief:
             return briefs.Task(read(self.design.brief, Brief))
         if item := self.design.item:
@@ -56,14 +58,24 @@ class Workspace:
         return self.design.item is not None and has_brief(self.design.item.dealt)
 
     @cached_property
-    def embargo(self) -> str:
-        return "" if self.is_dealt else briefs.why_embargoed(self.user, self.design.slug)
+    def why_limited(self) -> str:
+        return "" if self.is_dealt else briefs.why_limited(self.user, self.design.slug)
 
-    @cached_property
+    @property
     def why_private(self) -> str:
         if self.is_dealt:
             return briefs.STAYS_IN_ATTEMPT
-        return self.embargo or briefs.why_kept_in_class(self.user, self.design.slug)
+        return self.why_limited and f"{self.why_limited} {briefs.NOT_PASSED_ON}"
+
+    @property
+    def quiz_name(self) -> str:
+        """Of the quiz through which this work can be homework."""
+        item = self.design.item
+        return item.attempt.quiz.name if item else name_quiz(Line("brief", self.design.slug))
+
+    def grant_help(self, *, is_confirmed: bool) -> bool:
+        slug = self.design.slug
+        return help.grant_help(self.user, self.quiz_name, slug, is_confirmed=is_confirmed)
 
     @property
     def start_percent(self) -> int:
@@ -71,7 +83,7 @@ class Workspace:
 
     @property
     def judged_brief(self) -> Brief:
-        return self.task.brief.public() if self.embargo else self.task.brief
+        return self.task.brief.public() if self.why_limited else self.task.brief
 
     @property
     def drawing(self) -> dict[str, Any]:
@@ -104,19 +116,9 @@ class Workspace:
         """Withdraws the runs that viewers have started from the design's link."""
         copies.withdraw([Place.at(Kind.DESIGN, self.design.pk)], owner_id)
 
-    def check_not_dealt(self) -> None:
-        if self.is_dealt:
-            raise Refused(briefs.STAYS_IN_ATTEMPT)
-
-    def check_no_embargo(self) -> None:
-        self.check_not_dealt()
-        if self.embargo:
-            raise Refused(f"{self.embargo} Until that is over, its designs cannot be copied.")
-
     def check_not_private(self) -> None:
-        self.check_not_dealt()
         if self.why_private:
-            raise Refused(f"{self.why_private} {briefs.NOT_PASSED_ON}")
+            raise Refused(self.why_private)
 
     def check_changeable(self) -> None:
         if not self.can_change:
@@ -129,8 +131,8 @@ def own(user: Any, id: uuid.UUID) -> Workspace:
         if design.item and not is_somebody(user):
             raise LoginNeeded(design.item.attempt_id)
         raise Http404("This design does not exist, or it is not yours.")
-    if design.item and (embargo := visibility.embargo_of(design.item.attempt)) and embargo.hides:
-        raise Http404(str(embargo))
+    if design.item and (why := visibility.why_closed(design.item.attempt, is_saving=True)):
+        raise Http404(why)
     return Workspace(user, design, design.get_absolute_url(), is_own=True)
 
 
@@ -141,8 +143,8 @@ def own_answer(user: Any, pk: uuid.UUID, slot: int) -> Workspace:
 def shared(user: Any, key: str) -> Workspace:
     design = get_object_or_404(Design, share_key=key)
     found = Workspace(user, design, reverse("studio:shared", args=[key]))
-    if found.why_private or briefs.why_private(design.user, design.slug):
-        raise Http404(f"{briefs.FOR_MARKS} {briefs.NOT_PASSED_ON}")
+    if found.why_private or briefs.why_limited(design.user, design.slug):
+        raise Http404(f"{briefs.PRIVATE} {briefs.NOT_PASSED_ON}")
     return found
 
 
@@ -165,16 +167,6 @@ def move_to_reopened(sender: Any, items: dict[int, int], **kwargs: Any) -> None:
         Design.objects.filter(item=was).update(item=now)
 
 
-def find_practice(user: Any, slug: str) -> Work | None:
-    """For `assignments.PRACTICE_WORK`. A chapter that is not begun has the shop as it arrives."""
-    own = Design.objects.filter(user=user, slug=slug, item=None, brief={})
-    drawn = own.exclude(drawing=plain(library.starter(library.briefs()[slug])))
-    if newest := drawn.order_by("saved_at").last():
-        return Work(saved_at=newest.saved_at, answer=newest.drawing)
-    start = find_start(user, slug)
-    return Work(saved_at=user.date_joined, answer=plain(start)) if start else None
-
-
 def in_workspace(view: View) -> View:
     """Gives the view the workspace that its address names. `opened`: one of those above."""
 
@@ -183,7 +175,7 @@ def in_workspace(view: View) -> View:
     def found(request: HttpRequest, opened: Callable[..., Workspace], **names: Any) -> HttpResponse:
         workspace = opened(request.user, **names)
         item = workspace.design.item if workspace.is_own and request.method != "POST" else None
-        if item and visibility.find_seal(item.attempt):
+        if item and visibility.is_sealed(item.attempt):
             raise Http404(visibility.SEALED)
         return view(request, workspace)
 

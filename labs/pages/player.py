@@ -36,7 +36,7 @@ from labs.real import demonstrations
 from labs.real.definition import RealLab
 from labs.releases import installed
 from labs.runs import posters
-from labs.runs.rights import why_embargoed
+from labs.runs.rights import why_no_sharing
 
 # What the player expects of a lab, and the labs of the first release do not say.
 LATER_FIELDS: dict[str, Any] = {"outcomes": [], "labels": {}}
@@ -129,7 +129,7 @@ def player_context(
 
 def may_export(place: str, run: Run | None) -> bool:
     """Whether the menu offers a picture, a film and a link, which could pass an answer on."""
-    return not (Place(place).is_of_question or (run and why_embargoed(run)))
+    return not (Place(place).is_of_question or (run and why_no_sharing(run)))
 
 
 def view_context(lab: Lab, figure: Mapping[str, Any] | None) -> dict[str, Any]:

@@ -27,7 +27,7 @@ from labs.pages.gallery import build_page_context
 from labs.pages.json_api import body_of, json_view, seen
 from labs.pages.player import player_context
 from labs.runs import RunRequestRefused, copies, files, known_labs, lineage
-from labs.runs.rights import rights, why_embargoed
+from labs.runs.rights import rights, why_no_sharing
 
 RUNS_PER_PAGE = 30
 NAME_MAX = 80
@@ -123,7 +123,7 @@ def delete(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
 @require_GET
 def export(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
     run = mine(request, run_id)
-    if why := why_embargoed(run):
+    if why := why_no_sharing(run):
         messages.error(request, why)
         return redirect("labs:runs")
     try:
@@ -195,7 +195,7 @@ def share(request: HttpRequest, run_id: uuid.UUID) -> JsonResponse:
 def shared(request: HttpRequest, key: str) -> HttpResponse:
     """What a share link shows: to whoever holds it, with or without an account."""
     run = get_object_or_404(Run.objects.select_related("parent"), share_key=key)
-    if why := why_embargoed(run):
+    if why := why_no_sharing(run):
         raise Http404(why)
     if not known_labs.can_show(run):
         raise Http404("The lab of this run is no longer here.")

@@ -23,7 +23,7 @@ from labs import runs
 from labs.models import Run
 from labs.places import OF_LINKS, Kind, Place
 from labs.runs import RunRequestRefused, recordings
-from labs.runs.rights import rights, why_embargoed
+from labs.runs.rights import rights, why_no_sharing
 
 KEY_BYTES = 16
 ORIGINS_THAT_COUNT = (Run.Origin.NEW, Run.Origin.BRANCH)
@@ -63,7 +63,7 @@ def share(user: Any, run: Run) -> Run:
     if not rights(user, run).manage:
         raise RunRequestRefused("denied", "Only the owner of a run can share it.")
     runs.check_computable(run, "shared")
-    if why := why_embargoed(run):
+    if why := why_no_sharing(run):
         raise RunRequestRefused("denied", why)
     if run.shared:
         return run

@@ -19,9 +19,13 @@ from collections.abc import Iterable
 from typing import Any
 
 from django.db import transaction
+from django.dispatch import Signal
 
 from labs.engine.events import Event, GoalEvent
 from labs.models import ChallengePassed, LabTried, Run
+
+# `run`, a simulated one, has met the challenge that it was started for. Sent in the transaction.
+challenge_passed = Signal()
 
 
 def tried(user: Any, lab: str, place: str) -> None:
@@ -56,6 +60,8 @@ def record(run: Run, events: Iterable[Event]) -> None:
             for one in met
         ]
         ChallengePassed.objects.bulk_create(rows, ignore_conflicts=True)
+        if not run.recorded and any(row.taken_on for row in rows):
+            challenge_passed.send(Run, run=held)
 
 
 def forget(user: Any) -> None:

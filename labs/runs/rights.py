@@ -51,9 +51,9 @@ def held(user: Any, run: Run, key: str = "") -> Rights | None:
     return None
 
 
-def why_embargoed(run: Run) -> str:
+def why_no_sharing(run: Run) -> str:
     """Why nobody may pass a run on now, as the site says; nothing where its owner may."""
-    return str(import_string(settings.LABS_WHY_EMBARGOED)(run))
+    return str(import_string(settings.LABS_WHY_NO_SHARING)(run))
 
 
 def may_watch(user: Any, run: Run) -> bool:

@@ -17,7 +17,7 @@ from labs.studio.ladder import list_chapters, list_earlier, list_open, read_solu
 from labs.studio.problems import problems
 
 __all__ = [
-    "carry", "count_gain", "list_chapters", "list_open", "make_bare_start", "make_start",
+    "carry", "count_gain", "list_chapters", "list_open", "make_start",
     "read_solution",
 ]  # fmt: skip
 
@@ -59,11 +59,6 @@ def carry(design: Design, brief: Brief) -> Design | None:
                 return _spread(design)
             design = changed(design, blocking.fix)
     return None
-
-
-def make_bare_start(brief: Brief) -> Design:
-    """The first machine with the providers that this chapter needs. It gives no answer away."""
-    return carry(ONE_MACHINE, brief) or ONE_MACHINE
 
 
 def _deliver(design: Design, brief: Brief) -> Design:

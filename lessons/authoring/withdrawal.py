@@ -4,11 +4,13 @@ lost.
 
 from typing import Any
 
+from django.conf import settings
 from django.contrib import messages
 from django.db.models import Count
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
+from django.utils.module_loading import import_string
 
 from lessons.access import rights
 from lessons.authoring import checklist
@@ -18,6 +20,8 @@ from lessons.content.text import parse
 from lessons.item_bank import quiz_changes
 from lessons.models import Lesson
 from lessons.publishing import importing, revisions
+
+PLANNED = "Somebody else's class plans this lesson, so only an administrator can withdraw it."
 
 
 def show_withdrawal(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
@@ -33,8 +37,14 @@ def show_withdrawal(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpRes
     context = build_lesson_context(admin, request, lesson, f"Withdraw {lesson}") | {
         "linked": find_linking_lessons(lesson),
         "scheduled": quizzes,
+        "planners": count_planners(lesson, request),
     }
     return TemplateResponse(request, "admin/lessons/withdraw.html", context)
+
+
+def count_planners(lesson: Lesson, request: HttpRequest) -> int:
+    """Counts the classes of other instructors that have the lesson in their plan."""
+    return int(import_string(settings.LESSONS_COUNT_PLANNERS)(lesson, request.user))
 
 
 def find_linking_lessons(lesson: Lesson) -> list[Lesson]:
@@ -56,7 +66,10 @@ def withdraw_or_republish(request: HttpRequest, lesson: Lesson) -> HttpResponse:
     base = request.POST.get("base", "")
     revision_number = int(base) if base.isdecimal() and len(base) < 10 else 0
     try:
-        if "again" not in request.POST:
+        is_again = "again" in request.POST
+        if not (is_again or request.user.is_superuser) and count_planners(lesson, request):
+            messages.error(request, PLANNED)
+        elif not is_again:
             rights.take_hold(request.user, lesson)
             revisions.withdraw_lesson(
                 lesson, revision_number, " ".join(request.POST.get("farewell", "").split())

@@ -1,7 +1,7 @@
 """Gathers what the course has about a topic, for one reader.
 
 Everything follows from the topic's concepts, and only what the reader may read is looked at.
-Lessons know no embargoes, so whoever shows one of its questions must ask about those.
+Lessons know no classes, so whoever shows one of its questions must mind the reader's own exam.
 """
 
 from __future__ import annotations

@@ -79,7 +79,7 @@ def read_slide(part: Prose | Block) -> Iterator[str]:
 
 
 def label_puzzles(part: Prose | Block) -> Iterator[str]:
-    """Gives none of their text, because a question can be under embargo."""
+    """Gives none of their text, because a question can be private."""
     if isinstance(part, QuizBlock) and part.is_inline:
         kinds = (registry.type_of(question.type) for question in part.questions)
         yield from ("Puzzle." for kind in kinds if kind.is_puzzle)

@@ -33,17 +33,20 @@ INDEX_FORM = 1  # raise it when the same source is rendered as other words
 CACHED_MAX = 8_000  # in a process, at about 4 KB each; an exam for 300 has up to 6,000 variants
 NO_VARIANT = "<p>This question cannot be asked until its author corrects its formulas.</p>"
 
-# `changes`: by the id of each question, the keys of its former and its new current version
+# `changes`: by the id of each question, the keys of its former and its new current version.
+# `editor`: whose edit it is, or None for that of a file.
 versions_changing = Signal()
+# `quiz` is about to get these `slots`, from `editor`
+slots_changing = Signal()
 # `uids`: questions that have new versions, keys or quizzes now, or None after an import
 questions_changed = Signal()
 
 
-def publish_quizzes(lesson: Lesson, text: Text) -> None:
+def publish_quizzes(lesson: Lesson, text: Text, editor: Any = None) -> None:
     """Stores the questions and quizzes of a text that readers see from now on. The caller holds the
     lesson's row.
     """
-    store_questions(lesson, locate_questions(text))
+    store_questions(lesson, locate_questions(text), editor)
     asked = [question.uid for question in text.questions]
     Question.objects.filter(lesson=lesson).exclude(uid__in=asked).update(lesson=None)
     private = [one.uid for block in text.quizzes if block.exam for one in block.questions]
@@ -61,6 +64,8 @@ def publish_quizzes(lesson: Lesson, text: Text) -> None:
             "display": block.display,
         }
         quiz = stored.get(block.name)
+        if quiz and quiz.slots != settings["slots"]:
+            slots_changing.send(Quiz, quiz=quiz, slots=settings["slots"], editor=editor)
         if quiz is None or any(getattr(quiz, name) != new for name, new in settings.items()):
             Quiz.objects.update_or_create(name=block.name, defaults=settings)
     Quiz.objects.filter(lesson=lesson).exclude(
@@ -76,7 +81,9 @@ def withdraw_quizzes(lesson: Lesson) -> None:
     Quiz.objects.filter(lesson=lesson, schedules=None).update(is_asked=False)
 
 
-def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) -> None:
+def store_questions(
+    lesson: Lesson | None, questions: Sequence[model.Question], editor: Any = None
+) -> None:
     """Give each question its row, with this text as the current version. A text that was asked
     before is the version it was. The number of queries does not grow with the questions.
     """
@@ -106,7 +113,7 @@ def store_questions(lesson: Lesson | None, questions: Sequence[model.Question]) 
         if (former := rows[question.uid].current_id) not in (None, stored[key])
     }
     if changes:
-        versions_changing.send(Question, changes=changes)
+        versions_changing.send(Question, changes=changes, editor=editor)
     changed = []
     for key, question in wanted.items():
         row = rows[question.uid]
@@ -224,7 +231,11 @@ def find_concept_quizzes(slug: str, user: Any = readers.VISITOR) -> list[tuple[Q
     )
     counts = []
     for quiz in list_quizzes(user):
-        counts += [(quiz, len(quiz.uids & uids))] if quiz.is_listed and quiz.uids & uids else []
+        counts += (
+            [(quiz, len(quiz.uids & uids))]
+            if quiz.is_listed and not quiz.is_exam and quiz.uids & uids
+            else []
+        )
     return counts
 
 

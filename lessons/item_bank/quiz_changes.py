@@ -36,7 +36,7 @@ def describe_effects(source: str, asker: Any = None) -> list[str]:
     uses = import_string(settings.LESSONS_QUIZ_USES)
     opened = [block.name for block in parse(source).quizzes if not block.exam]
     return [
-        f"“{exam}” is no longer an exam, so readers can practise it unless a class is taking it."
+        f"“{exam}” is no longer an exam, so readers can practise it and see its answers."
         for exam in Quiz.objects.filter(is_exam=True, name__in=opened)
     ] + [
         f"The quiz “{quiz}” {change.summary} {use}"

@@ -49,7 +49,7 @@ class Shortage(LookupError):
 def select_public(
     user: Any = readers.VISITOR, among: Collection[str] | None = None
 ) -> QuerySet[Question]:
-    """The questions that the user can practise in a lesson, leaving embargoes aside. With `among`,
+    """The questions that the user can practise in a lesson. With `among`,
     only the quizzes that mention one of those ids are read.
     """
     if among is None:

@@ -45,14 +45,15 @@ def store_new(owner: Any, named: Sequence[model.Question]) -> None:
 
 
 @transaction.atomic
-def revise_question(row: Question, question: model.Question, base: str) -> None:
+def revise_question(row: Question, question: model.Question, base: str, editor: Any) -> None:
     """`base` is the number of the version with which the edit began. Raises Refused."""
     current = Question.objects.select_for_update(no_key=True).get(pk=row.pk).current
     if current is None or str(current.n) != base:
         raise Refused(STALE)
     if question.type != row.type:
         raise Refused("A question keeps its type. Copy it to make one of another type.")
-    question_store.store_questions(None, [question_store.parse_question(row.uid, question.source)])
+    revised = question_store.parse_question(row.uid, question.source)
+    question_store.store_questions(None, [revised], editor)
 
 
 def select_quizzes(uid: str) -> QuerySet[Quiz]:

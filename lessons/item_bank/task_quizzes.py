@@ -7,6 +7,7 @@ stored like any others. Their ids contain an underscore, which an author's ids c
 from __future__ import annotations
 
 from hashlib import blake2b
+from typing import Any
 
 from django.db import transaction
 
@@ -22,7 +23,12 @@ from lessons.routes.steps import list_cards
 
 ID_LENGTH_MAX = 40
 DEALT = Line("brief", pools.PRACTICE_SLUG)  # once it is graded, it deals from the pool for marks
-KINDS = {"lab": "Lab", "exercise": "Exercise", "brief": "Design brief", "incident": "Incident"}
+KINDS: dict[Any, str] = {
+    "lab": "Lab",
+    "exercise": "Exercise",
+    "brief": "Design brief",
+    "incident": "Incident",
+}
 ON_CALL = {
     "restoration": "Restore the service.",
     "diagnosis": "Write the post-mortem, with the trigger, the amplifier and a lasting fix.",

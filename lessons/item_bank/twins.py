@@ -1,6 +1,6 @@
 """Finds twins: questions with different ids that ask the same and have the same right answer.
 
-An embargo goes by id, so it does not stop anybody from practising the twin of an exam's question.
+Privacy goes by id, so it does not stop anybody from practising the twin of an exam's question.
 """
 
 from __future__ import annotations

@@ -128,6 +128,8 @@ class Quiz(models.Model):
     # Its questions are for the classes that take it, and nobody else may practise or see them.
     is_exam = models.BooleanField(default=False, db_default=False)
     display = models.CharField(max_length=6, default="card", db_default="card")  # see Display
+    # Its `display` before an upgrade made it private, until an author decides whether it stays so.
+    public_display = models.CharField(max_length=6, blank=True, default="", db_default="")
 
     LISTED = ~Q(display=Display.INLINE, title="")  # `is_listed` as a filter
 
@@ -143,11 +145,6 @@ class Quiz(models.Model):
     def label(self) -> str:
         """Its title, after the number of its lesson if it has one."""
         return f"{self.lesson.number} {self}" if self.lesson else str(self)
-
-    @property
-    def noun(self) -> str:
-        """What the interface calls it."""
-        return "exam" if self.is_exam else "assignment" if self.task else "quiz"
 
     @property
     def line(self) -> Line:

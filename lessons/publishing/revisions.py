@@ -235,7 +235,7 @@ def publish_revision(
         lesson.pending = None
     lesson.save()
     own_concepts.publish_concepts(lesson, text)
-    question_store.publish_quizzes(lesson, text)
+    question_store.publish_quizzes(lesson, text, revision.author)
     indexing.index_lesson(lesson, text)
     if lesson.stores_added_pages:
         import_string(settings.LESSONS_PLAN_ADDED_PAGES)(lesson)

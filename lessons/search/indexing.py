@@ -173,7 +173,7 @@ def make_exercise_entries() -> list[SearchEntry]:
 
 
 def make_brief_entries() -> list[SearchEntry]:
-    """Indexes only the library's briefs, because a brief in a lesson can be under embargo."""
+    """Indexes only the library's briefs, because a brief in a lesson can be private."""
     capstone = list_chapters()[-1]
     dealt = make_entry(
         SearchEntry.Kind.BRIEF, PRACTICE_SLUG, PRACTICE_TITLE, "", words=["design brief", "client"]

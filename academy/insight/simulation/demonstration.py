@@ -108,7 +108,7 @@ def schedule(school_class: SchoolClass, quiz: Quiz) -> QuizSchedule:
     return scheduling.set_quiz(
         school_class,
         quiz,
-        rules={"attempts_max": None, "stand_ins": None, "released_at": policy.now()},
+        rules={"attempts_max": None, "released_at": policy.now()},
         points=Decimal(100),
         weight=Decimal(1),
     )

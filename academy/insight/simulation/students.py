@@ -142,10 +142,13 @@ class Sitting:
         made.refresh_from_db()
         return made
 
+    def begin_attempt(self) -> Attempt:
+        return lifecycle.begin(self.user, self.quiz, self.school_class)
+
     def answered(self) -> Attempt:
         clock = Clock(self.begins())
         with clock.instead():
-            attempt = lifecycle.begin(self.user, self.quiz, self.school_class)
+            attempt = self.begin_attempt()
             try:
                 for item in attempt.items.select_related("question_version__question").order_by(
                     "slot"

@@ -19,7 +19,7 @@ from academy.learning.finals.evidence import Answer
 from academy.learning.finals.papers import Final
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, AttemptItem, State
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import list_being_written
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions.model import VARIANT
@@ -50,8 +50,8 @@ def collect_answers(final: Final) -> Sample:
             regular += 0 if attempt.is_decider else len(fresh[attempt.pk])
     # After a retake, the earlier deciding questions count like any others.
     deciders = {attempt.pk for attempt in takewhile(lambda attempt: attempt.is_decider, attempts)}
-    # The mark of a question under embargo would tell whether an answer to it is right.
-    withheld = Viewer(user).find_hidden(Use.REVIEW)
+    # The mark of a question in the student's exam would tell whether an answer to it is right.
+    withheld = list_being_written(user)
     answers = [
         Answer(
             lesson=final.find_lesson(version.question),

@@ -8,8 +8,6 @@ from django.db.models import Q
 
 from academy.learning.summaries import Summary
 from academy.quizzes.marking import mastery
-from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules import closing
 from academy.studio.diagrams import lay_out
 from academy.studio.models import FirstPass, Judgement
 from labs.catalog.studio.design import read_design
@@ -20,19 +18,12 @@ MEASURES = ("p99_ms", "p99_ms_max", "availability_percent", "availability_percen
 
 def find_judgement(summary: Summary) -> Judgement | FirstPass | None:
     """The newest accepted design, preferably for one of the route's briefs. A graded design counts
-    once its mark is released and no class can submit to that quiz any more. A first pass stands in
+    once its mark is released. A first pass stands in
     for a design that has changed since.
     """
     path = summary.path
-    still_open = closing.select_open(
-        QuizSchedule.objects.filter(
-            school_class__archived_at=None, school_class__is_sample=False, ungraded_at=None
-        ),
-        path.now,
-    )
-    released = list(mastery.find_released(path.user))
+    released = mastery.find_released(path.user)
     is_released = Q(kind=Judgement.Kind.MARK, item__attempt__in=released)
-    is_released &= ~Q(item__attempt__quiz__in=still_open.values("quiz"))
     is_practice = Q(kind=Judgement.Kind.DESIGN, item=None)
     accepted = Judgement.objects.filter(
         is_practice | is_released, user=path.user, verdict__met=True

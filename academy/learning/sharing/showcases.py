@@ -8,7 +8,6 @@ is applied again whenever one is shown.
 from __future__ import annotations
 
 from collections.abc import Collection
-from itertools import takewhile
 from typing import Any
 
 import msgspec
@@ -157,15 +156,6 @@ def choose_parts(work: Showcase, parts: Collection[str]) -> Showcase:
 
 
 def withhold(showcase: Showcase, user: Any) -> Showcase:
-    """Without the designs that this user's class takes for marks. A later chapter's design holds
-    the answers to the earlier ones, so it goes too.
-    """
-    graded = briefs.list_private(user, list_slugs()) if showcase.shop or showcase.nights else set()
-    allowed = set(takewhile(lambda slug: slug not in graded, list_slugs()))
-    return replace(
-        showcase,
-        shop=[chapter for chapter in showcase.shop if chapter.slug in allowed],
-        decisions={slug: text for slug, text in showcase.decisions.items() if slug in allowed},
-        designs=[one for one in showcase.designs if not briefs.why_private(user, one["slug"])],
-        nights=showcase.nights if showcase.nights and showcase.nights.slug in allowed else None,
-    )
+    """Without the designs for briefs that are limited for this user."""
+    designs = [one for one in showcase.designs if not briefs.why_limited(user, one["slug"])]
+    return replace(showcase, designs=designs)

@@ -18,7 +18,7 @@ from academy.learning.paths import find_path
 from academy.learning.sharing import showcases, withdrawal
 from academy.learning.sharing.showcases import Showcase
 from academy.studio import board
-from academy.studio.briefs import why_private
+from academy.studio.briefs import why_limited
 from academy.studio.models import Design
 from academy.studio.workspaces import Workspace
 from lessons.access.snapshots import use_snapshot
@@ -103,7 +103,7 @@ def render_report(request: HttpRequest, link: SharedReport) -> HttpResponse:
     """Releases up to 0.7.1 shared the whole report of a final."""
     report = msgspec.convert(link.content, Report)
     people = (request.user, link.user)
-    if report.design and any(why_private(person, report.design["slug"]) for person in people):
+    if report.design and any(why_limited(person, report.design["slug"]) for person in people):
         report = msgspec.structs.replace(report, design=None)
     page = {"link": link, "report": report, "is_shared": True}
     return render(request, "learning/finals/shared.html", page)

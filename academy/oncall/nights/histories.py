@@ -9,10 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from django.http import Http404
-
 from academy.oncall.models import Night
-from academy.studio import briefs
 from academy.studio.chapters.changes import list_changes
 from academy.studio.chapters.shops import Chapter, Shop, read_shop
 from labs.catalog.studio.design import plain, read_design
@@ -22,7 +19,6 @@ from labs.studio.shop import read_solution
 
 FIRST_CHAPTER = "shop-6"
 REPLAYED_MAX = 3  # nights that a repair must survive, with its own
-OURS_WITHHELD = "Our shop is withheld while this chapter or an earlier one is graded."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,15 +62,15 @@ class History:
 
     @property
     def current(self) -> Night | None:
-        """The night that is not closed yet. One that is withheld does not hold up the next."""
+        """The night that is not closed yet."""
         begun = (one for one in self.nights if one.is_searching or one.shift)
-        waiting = (one for one in begun if not one.closed_at and not self.why_withheld(one))
+        waiting = (one for one in begun if not one.closed_at)
         return next(waiting, None)
 
     @property
     def debriefed(self) -> list[Night]:
-        """Those whose cause the student knows, and may be shown."""
-        return [one for one in self.nights if one.is_debriefed and not self.why_withheld(one)]
+        """Those whose cause the student knows."""
+        return [one for one in self.nights if one.is_debriefed]
 
     @property
     def first_chapter(self) -> Chapter:
@@ -109,15 +105,6 @@ class History:
             level=series.level,
         )
 
-    def why_withheld(self, night: Night | Series) -> str:
-        """A night on our design shows an answer to the chapter, and any night runs its brief."""
-        chapter = night.chapter if isinstance(night, Series) else self.shop.find(night.slug)
-        if chapter is None or not chapter.is_withheld:
-            return ""
-        if why := briefs.why_embargoed(self.user, chapter.brief.slug):
-            return f"{why} The nights at your shop return when that is over."
-        return OURS_WITHHELD if night.is_ours else ""
-
 
 def read_history(user: Any, shop: Shop | None = None) -> History:
     nights = Night.objects.filter(user=user.pk).select_related("shift", "search")
@@ -128,8 +115,3 @@ def read_history(user: Any, shop: Shop | None = None) -> History:
 def is_same_design(one: dict[str, Any], other: dict[str, Any]) -> bool:
     """Moving a component on the board does not make another design."""
     return one == other or not list_changes(read_design(one), read_design(other))
-
-
-def check_not_withheld(user: Any, night: Night) -> None:
-    if why := History(user, read_shop(user), []).why_withheld(night):
-        raise Http404(why)

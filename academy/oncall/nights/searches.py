@@ -30,8 +30,6 @@ def start_search(user: Any, is_ours: bool) -> None:
     if history.current:
         return
     series = history.find_series(is_ours)
-    if why := history.why_withheld(series):
-        raise Refused(why)
     if series.is_exhausted:
         raise Refused("The search has tried everything on this design.")
     brief = series.chapter.brief

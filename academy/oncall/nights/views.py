@@ -16,7 +16,7 @@ from academy.accounts.guests import ensure_user
 from academy.oncall import shifts
 from academy.oncall.models import Night, Shift
 from academy.oncall.nights import records, repairs, searches
-from academy.oncall.nights.histories import History, check_not_withheld, read_history
+from academy.oncall.nights.histories import read_history
 from academy.site.refusals import Refused
 from academy.studio import board
 from academy.studio.models import SENTENCE_MAX
@@ -32,7 +32,6 @@ from labs.studio.search.growth import LEVEL_MAX, get_size
 
 def find_night(user: Any, id: uuid.UUID) -> tuple[Night, Shift]:
     night = get_object_or_404(Night, shift=id, user=user.pk)
-    check_not_withheld(user, night)
     assert night.shift
     return night, night.shift
 
@@ -52,20 +51,14 @@ def show_nights(request: HttpRequest) -> HttpResponse:
         "night": history.current,
         "in_vain": last if is_in_vain else None,
         "error": last and last.search and last.search.verdict.get("error"),
-        "withheld": history.why_withheld(series),
-        "offers_ours": is_in_vain and not series.is_ours and can_search(history, is_ours=True),
+        "offers_ours": is_in_vain and not series.is_ours and not ours.is_exhausted,
         "largest": get_size(series.chapter.brief, LEVEL_MAX),
         "records": records.list_records(history),
         "standing": records.describe_standing(history),
     }
-    if not page["withheld"] and (series.nights or not series.is_ours):
+    if series.nights or not series.is_ours:
         page["board"] = board.calm(board.sketch("The shop", series.drawing, series.chapter.brief))
     return render(request, "oncall/nights/nights.html", page)
-
-
-def can_search(history: History, is_ours: bool) -> bool:
-    series = history.find_series(is_ours)
-    return not (series.is_exhausted or history.why_withheld(series))
 
 
 def report_search(request: HttpRequest, night: Night | None) -> HttpResponse:

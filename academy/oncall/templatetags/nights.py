@@ -10,7 +10,7 @@ from academy.oncall.nights import records
 from academy.oncall.nights.histories import read_history
 from academy.studio.chapters.documents import describe_design
 from academy.studio.chapters.risks import list_risks
-from academy.studio.chapters.shops import Chapter, Shop
+from academy.studio.chapters.shops import Shop
 
 register = template.Library()
 
@@ -33,8 +33,6 @@ def apply_nights(
 ) -> dict[str, Any]:
     """The design document's last section and its risks, as the nights have left them."""
     history = read_history(context.request.user, shop)
-    if section["chapter"] != shop.newest:  # the document leaves that one out
-        return section | {"risks": risks}
     if (repaired := records.find_repaired(history)) and repaired.passed:
         section = describe_design(repaired, repaired.passed) | {"is_repaired": True}
         risks = list_risks(shop, repaired)
@@ -42,8 +40,5 @@ def apply_nights(
 
 
 @register.inclusion_tag("oncall/nights/in_document.html", takes_context=True)
-def show_nights_in_document(context: Any, shop: Shop, embargoed: list[Chapter]) -> dict[str, Any]:
-    """The document is an export, so it leaves out what the student must not share."""
-    hidden = {chapter.brief.slug for chapter in embargoed}
-    found = records.list_records(read_history(context.request.user, shop))
-    return {"records": [one for one in found if one.night.slug not in hidden]}
+def show_nights_in_document(context: Any, shop: Shop) -> dict[str, Any]:
+    return {"records": records.list_records(read_history(context.request.user, shop))}

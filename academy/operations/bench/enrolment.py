@@ -178,8 +178,7 @@ def close_quiz_in(seconds: float) -> None:
     from academy.quiz_management import scheduling
     from academy.quizzes.models import QuizSchedule
 
-    own = QuizSchedule.objects.filter(pk=find_schedule().pk)
-    own.update(extends_dates=False)  # it closes also for those with extra time
-    held = own.get()
-    rules = {"closes_at": timezone.now() + timedelta(seconds=seconds)}
+    held = QuizSchedule.objects.get(pk=find_schedule().pk)
+    # Without a time limit, it closes also for those with extra time.
+    rules = {"closes_at": timezone.now() + timedelta(seconds=seconds), "time_limit_s": None}
     scheduling.change(held, rules=rules, points=Decimal(100), weight=Decimal(1))

@@ -19,18 +19,14 @@ register.filter("listed", listed)
 
 @register.inclusion_tag("quizzes/staff/release_panel.html")
 def release_panel(schedule: QuizSchedule, may: Access) -> dict[str, Any]:
-    return reveal_statement(schedule) | {
+    return {
+        "schedule": schedule,
+        "rules": policy.of_whole_class([schedule])[schedule.pk],
         "class": schedule.school_class,
         "may_release": may.manage and not schedule.school_class.archived,
-        "turnout": releases.count_turnout(schedule) if schedule.is_sealed else None,
+        "turnout": releases.count_turnout(schedule) if schedule.awaits_release else None,
         "unmarked": releases.list_unmarked_papers(schedule),
     }
-
-
-@register.inclusion_tag("quizzes/staff/release_statement.html")
-def reveal_statement(schedule: QuizSchedule) -> dict[str, Any]:
-    """What an exam reveals if it does not wait for a release."""
-    return {"schedule": schedule, "rules": policy.of_whole_class([schedule])[schedule.pk]}
 
 
 @register.inclusion_tag("quizzes/staff/release_reminders.html")
@@ -38,12 +34,17 @@ def release_reminders(school_class: SchoolClass) -> dict[str, Any]:
     own = releases.select_unreleased().filter(school_class=school_class)
     turnouts = releases.list_ready(own)
     schedules = [turnout.schedule for turnout in turnouts]
-    stalled = releases.list_stalled(school_class)
-    return {"class": school_class, "turnouts": turnouts, "schedules": schedules, "stalled": stalled}
+    return {
+        "class": school_class,
+        "turnouts": turnouts,
+        "schedules": schedules,
+        "stalled": releases.list_stalled(school_class),
+        "completable": releases.list_completable(school_class),
+    }
 
 
 @register.filter
 def release_state(schedule: QuizSchedule) -> str:
-    if schedule.is_sealed:
+    if schedule.awaits_release:
         return "results not released" if schedule.withholds_marks else "marks released"
     return "results released" if schedule.released_at else ""

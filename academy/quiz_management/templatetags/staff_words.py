@@ -11,29 +11,9 @@ from academy.classes.models import SchoolClass
 from academy.gradebook import cautions, lifting
 from academy.quiz_management import overview, scheduling, waiting
 from academy.quizzes.models import PolicyOverride
-from academy.quizzes.models.schedules import When
-from academy.quizzes.schedules.policy import Policy
-from academy.quizzes.templatetags.quiz_words import name_moment
 
 register = template.Library()
 register.filter(cautions.name_decision)
-NAMES = {"score": "their mark", "feedback": "feedback", "key": "the right answers"}
-
-
-@register.filter
-def shown_when(rules: Policy) -> str:
-    """What students see when, the same moments together."""
-    groups: dict[str, list[str]] = {}
-    for what, words in NAMES.items():
-        groups.setdefault(name_moment(rules, what), []).append(words)
-    return "; ".join(f"{' and '.join(words)} {when}" for when, words in groups.items())
-
-
-@register.filter
-def waits_for_release(rules: Policy) -> bool:
-    """Whether releasing would show anything that is not shown at once."""
-    whens = {getattr(rules, f"{what}_when") for what in NAMES}
-    return bool(whens - {When.NEVER} if rules.fixed_keys else whens - {When.AT_ONCE, When.NEVER})
 
 
 @register.filter

@@ -34,7 +34,7 @@ from academy.quizzes.attempts.locks import (
     lock_item,
     lock_slots,
 )
-from academy.quizzes.attempts.refusals import AttemptOver, AttemptPaused, Conflict
+from academy.quizzes.attempts.refusals import AttemptOver, Conflict
 from academy.quizzes.attempts.sent import Sent as Sent
 from academy.quizzes.models import (
     Attempt,
@@ -73,7 +73,7 @@ def begin(
         running = in_progress(user, quiz, school_class)
         if running is not None:
             if school_class is None:
-                may_practise(user, quiz, policy.now())
+                may_practise(user, quiz)
             return running
         with suppress(IntegrityError):  # another tab was faster
             made = _begin(user, quiz, school_class, selection.generate_seed(), device)
@@ -152,15 +152,9 @@ def may_begin(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Policy
 
 
 def may_begin_practice(user: Any, quiz: Quiz) -> Policy:
-    if not quiz.is_asked or quiz.lesson is None:
-        raise Refused("No lesson contains this quiz any more.")
-    if quiz.lesson.withdrawn_id:
-        raise Refused(
-            "This quiz belongs to a lesson that was withdrawn, so it cannot be practised."
-        )
-    at = policy.now()
-    _limit_practice(user, at)
-    return may_practise(user, quiz, at)
+    may_practise(user, quiz)
+    _limit_practice(user, policy.now())
+    return policy.PRACTICE
 
 
 def _limit_practice(user: Any, at: datetime) -> None:
@@ -178,28 +172,24 @@ def may_begin_in_class(user: Any, quiz: Quiz, school_class: SchoolClass) -> Poli
     at = policy.now()
     schedule = take_first(_list_assigned(user, quiz, school_class))
     if schedule is None or school_class.archived:
-        raise Refused(
-            f"This {quiz.noun} is not set for you in this class. You can practise it without a "
-            "grade."
-        )
+        raise Refused("This is no exam of yours in this class.")
     rules = policy.for_user(schedule, user)
     made = 0 if rules.attempts_max is None else counted(user, quiz, school_class)
-    if why := why_not_begin(quiz, rules, made, at):
+    if why := why_not_begin(rules, made, at):
         raise Refused(why)
     return rules
 
 
-def why_not_begin(quiz: Quiz, rules: Policy, made: int, at: datetime) -> str:
+def why_not_begin(rules: Policy, made: int, at: datetime) -> str:
     """Why the rules allow no attempt after the `made` that are used up, or "" if they do."""
     if rules.mode == Mode.PAPER:
         return "This is taken on paper, so it cannot be begun online."
     if rules.opens_at and at < rules.opens_at:
-        return f"The {quiz.noun} has not opened yet."
+        return "The exam has not opened yet."
     if not rules.goes_on(at):
-        return f"The {quiz.noun} is closed."
+        return "The exam is closed."
     if rules.attempts_max is not None and made >= rules.attempts_max:
-        practice = "" if quiz.is_exam else " You can still practise without a grade."
-        return f"You have made {made} of {rules.attempts_max} attempts.{practice}"
+        return f"You have made {made} of {rules.attempts_max} attempts."
     return ""
 
 
@@ -210,17 +200,18 @@ def _list_assigned(user: int, quiz: int, school_class: int) -> QuerySet[QuizSche
         school_class=school_class, user=user, role=Role.STUDENT, user__is_active=True
     )
     return QuizSchedule.objects.filter(
-        Exists(enrolments), quiz=quiz, school_class=school_class, ungraded_at=None
+        Exists(enrolments),
+        quiz=quiz,
+        school_class=school_class,
+        is_homework=False,
+        ungraded_at=None,
     ).order_by()
 
 
-def may_practise(user: Any, quiz: Quiz, at: datetime) -> Policy:
-    """Practice shows the key. Nobody sees it during an attempt that counts, nor where a class takes
-    the quiz for marks. Raises Refused.
-    """
-    if why := visibility.why_no_practice(user, quiz, at):
+def may_practise(user: Any, quiz: Quiz) -> None:
+    """Raises Refused."""
+    if why := visibility.why_no_practice(user, quiz):
         raise Refused(why)
-    return policy.PRACTICE
 
 
 def counted(user: Any, quiz: Quiz, school_class: SchoolClass) -> int:
@@ -281,7 +272,7 @@ def _begin(
             AttemptItem.objects.bulk_create(question_selection.items(attempt, quiz, rules))
     except LookupError as error:
         raise Refused(
-            f"This {quiz.noun} cannot be taken at the moment: {error} Tell your instructor."
+            f"This cannot be begun at the moment: {error} Tell your instructor."
         ) from error
     return attempt
 
@@ -324,11 +315,9 @@ def _refuse_as_over(attempt: Attempt) -> AttemptOver:
 
 
 def _refuse_as_stale(item: AttemptItem) -> Outcome:
-    """A conflict shows both answers with their question. Where that is under embargo the attempt
-    pauses instead, and the page keeps its answer.
-    """
-    embargo = visibility.embargo_of(item.attempt)
-    return AttemptPaused(str(embargo)) if embargo and embargo.hides else Conflict([item])
+    """A conflict shows both answers with their question, which may have become private."""
+    why = visibility.why_closed(item.attempt, is_saving=True)
+    return AttemptOver(why) if why else Conflict([item])
 
 
 def read_arrival_time() -> datetime:
@@ -386,7 +375,7 @@ def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
             raise Refused(
                 "You can get another variant only in practice, while the attempt is in progress."
             )
-        if why := visibility.why_no_feedback(attempt, policy.now()):
+        if why := visibility.why_no_feedback(attempt):
             raise Refused(why)
         is_fresh = question_selection.deal_again(item)
         item.draft, item.draft_rev, item.draft_event = None, item.draft_rev + 1, None
@@ -528,7 +517,7 @@ def abandon(pk: uuid.UUID, user: Any) -> None:
     attempt = lock(pk, user)
     if not attempt.practice:
         raise Refused("An attempt in a class cannot be discarded. Submit it instead.")
-    if attempt.final_of and not visibility.embargo_of(attempt):  # or one could pick an easy draw
+    if attempt.final_of and not visibility.why_closed(attempt):  # or one could pick an easy draw
         raise Refused("A self-test cannot be discarded. Submit it, and then take another.")
     if attempt.state == State.IN_PROGRESS:
         attempt.state = State.ABANDONED

@@ -7,14 +7,13 @@ Hashes and no generator: the same seed deals the same attempt in every version o
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from datetime import datetime
 from functools import wraps
 from typing import Any
 
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.schedules import layouts
 from academy.quizzes.schedules.policy import Policy
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import find_hidden
 from academy.site.refusals import Refused
 from labs.engine.errors import LabError
 from lessons.content import course_files
@@ -47,9 +46,9 @@ def wait_for_runs[**Arguments, Result](
     return repeat
 
 
-def list_practice_slots(quiz: Quiz, user: Any, at: datetime) -> list[dict[str, Any]]:
-    """Without the questions that are under embargo, or whose own lesson is closed to the user."""
-    hidden = Viewer(user, at).find_hidden(Use.PRACTICE, quiz.uids)
+def list_practice_slots(quiz: Quiz, user: Any) -> list[dict[str, Any]]:
+    """Without the questions that are private, or whose own lesson is closed to the user."""
+    hidden = find_hidden(user, quiz.uids)
     if borrowed := quiz.borrowed_uids:
         hidden |= borrowed.difference(select_public(user, borrowed).values_list("uid", flat=True))
     return [
@@ -64,7 +63,7 @@ def items(
 ) -> list[AttemptItem]:
     """Not saved yet. Raises LookupError if the quiz asks a question that is not stored."""
     if attempt.practice:
-        slots = list_practice_slots(quiz, attempt.user, attempt.started_at)
+        slots = list_practice_slots(quiz, attempt.user)
     else:
         slots = layouts.adapt_slots(quiz, rules)
     if not (uids := draw_paper(slots, attempt.seed, rules.shuffle)):

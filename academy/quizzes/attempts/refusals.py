@@ -10,10 +10,6 @@ class AttemptOver(Refused):
     """The attempt has ended."""
 
 
-class AttemptPaused(AttemptOver):
-    """The attempt goes on when its questions may be shown again."""
-
-
 class Conflict(Refused):
     """Another page has saved something else in the meantime. `items` are as stored."""
 

@@ -13,7 +13,8 @@ from django.db import transaction
 from academy.quizzes.attempts.locks import lock, lock_item
 from academy.quizzes.models import AttemptItem
 
-HELP = ("hint", "solution")
+CONFIRMED = "solution-for-half"  # in homework
+HELP = ("hint", "solution", CONFIRMED)
 Tries = dict[str, Any]
 
 

@@ -22,14 +22,14 @@ from django.utils.crypto import salted_hmac
 from academy.quizzes.attempts.question_selection import DEALS_MAX
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.pages import feedback, presentation
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import list_being_written
 from labs.queries import compile_once, match_any
 from lessons.item_bank import dealing, quiz_places, selection, variant_picks
 from lessons.item_bank.purposes import Purpose
 from lessons.models import QuestionVersion, Quiz
 from lessons.questions import registry
 
-HELD = "This question is hidden while it is being asked for marks."
+HELD = "This question is hidden until you have submitted your exam."
 
 
 @dataclass(slots=True, kw_only=True)
@@ -112,7 +112,7 @@ def list_questions(
 ) -> list[PageQuestion]:
     """For blocks on pages that the user may read. The queries do not grow with the questions."""
     readable = load_readable(user, {uid for quiz in quizzes for uid in quiz.uids}, asks_type)
-    held = Viewer(user).find_hidden(Use.PAGE, readable)
+    held = list_being_written(user)
     items = _list_newest_items(user.pk, [quiz.pk for quiz in quizzes]) if user.pk else []
     newest = {(item.attempt.quiz_id, item.attempt.page_slot): item for item in items}
     questions = []
@@ -158,7 +158,7 @@ def find_item(
     by_key = {version.pk: version for version in candidates.values()}
     previous = by_key.get(last.question_version_id) if last else None
     if last and previous and not last.tries.get("is_closed"):
-        last.question_version, last.attempt.user = previous, user
+        last.question_version, last.attempt.user, last.attempt.quiz = previous, user, question.quiz
         return last
     number = last.attempt.number + 1 if last else 1
     reader = user.pk if last or (user.pk and not user.is_guest) else "guest"

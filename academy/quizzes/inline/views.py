@@ -14,10 +14,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from academy.quizzes.attempts import tries
+from academy.quizzes.homework import jobs as homework
 from academy.quizzes.inline import answers
 from academy.quizzes.inline.questions import PageQuestion, list_questions
 from academy.quizzes.models import AttemptItem
-from academy.quizzes.pages import feedback, presentation, steps
+from academy.quizzes.pages import assignments, feedback, presentation, steps
 from academy.site.refusals import Refused
 from lessons.content.quiz_display import Display
 from lessons.course.outlines import may_read_quiz
@@ -48,7 +49,7 @@ def answer_question(request: HttpRequest, name: str, slot: int) -> HttpResponse:
         context["row"] = question.build_row()
     context |= {"asked": question, "takes_focus": "stamp" in request.POST}
     if request.htmx:  # type: ignore[attr-defined]
-        return render(request, "quizzes/inline/question.html", context)
+        return assignments.announce_result(render(request, "quizzes/inline/question.html", context))
     back = quiz_places.locate_question(quiz, slot)
     if "error" in context:
         return render(request, "quizzes/inline/alone.html", context | {"back": back})
@@ -72,9 +73,9 @@ def apply_form(request: HttpRequest, question: PageQuestion, item: AttemptItem) 
     elif not answers.restore_shown(item, request.POST.get("stamp", "")):
         raise Refused(CHANGED)
     elif action in tries.HELP:
-        tries.give_help(item, action)
+        return {"row": feedback.give_help(item, action)} if item.tries else {}
     elif item.tries and (row := feedback.build_row(item)).show_key:
-        if action == "again" and (row.deals_again or question.has_alternatives):
+        if action == "again" and (row.deals_again or question.has_alternatives or not row.is_right):
             tries.close_variant(item)
     elif action != "again":
         return check_fields(request, question, item)
@@ -92,4 +93,5 @@ def check_fields(request: HttpRequest, question: PageQuestion, item: AttemptItem
     except Refused as refused:  # the answer stays in the form
         row = presentation.Row(item=item, **presentation.show_answer(item, sent.answer, sent.typed))
         return {"row": row, "error": str(refused)}
+    homework.follow_work(item.attempt.user_id, question.quiz.name)
     return {}

@@ -12,7 +12,7 @@ import logging
 import uuid
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import Any, NamedTuple
 
@@ -31,7 +31,7 @@ from academy.quizzes.models import (
     ResponseEvent,
     State,
 )
-from academy.quizzes.models.attempts import LAB_FAULT, NOT_USED_UP
+from academy.quizzes.models.attempts import HALVED, LAB_FAULT, NOT_USED_UP
 from academy.quizzes.schedules.curves import Curve
 from academy.site.refusals import Refused
 from labs.budget.guard import SimulationForbidden
@@ -229,7 +229,13 @@ def mark(item: AttemptItem, answer: Any) -> Mark:
         return Mark(fraction=NOTHING)
     question = question_store.load_question(item.question_version, item.dealt)
     dealt = judges.with_verdict(item, answer)
-    return question_store.get_question_type(question).grade(question, dealt, answer)
+    return apply_help(
+        question_store.get_question_type(question).grade(question, dealt, answer), dealt
+    )
+
+
+def apply_help(found: Mark, dealt: Mapping[str, Any]) -> Mark:
+    return replace(found, fraction=found.fraction / 2) if HALVED in dealt else found
 
 
 def grader_version(version: QuestionVersion) -> int:
@@ -428,13 +434,12 @@ def carry_decisions(ended: Attempt, attempt: Attempt) -> None:
             continue
         holds = event.kind == GradeEvent.Kind.EXCUSED or was.final.answer == now.final.answer
         if holds and not any(one.kind in BY_HAND for one in now.events):
-            event.pk, event._state.adding, event.item, event.response = (
-                None,
-                True,
-                now.item,
-                now.final,
-            )
-            event.save()
+            repeat_decision(event, now.item, now.final)
+
+
+def repeat_decision(event: GradeEvent, item: AttemptItem, final: ResponseEvent) -> None:
+    event.pk, event._state.adding, event.item, event.response = None, True, item, final
+    event.save()
 
 
 @transaction.atomic

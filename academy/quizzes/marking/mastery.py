@@ -6,7 +6,7 @@ whose key was shown earlier that day is left out. A fresh variant has a key of i
 page, the mark is that of the first try, and a fixed key counts once, because it stays in view.
 
 It is for the student's own eyes, and no grade is made of it. A mark that a class has not released
-yet is left out, and so is any question under embargo.
+yet is left out, and so is any question of an exam that they are writing.
 """
 
 from __future__ import annotations
@@ -24,10 +24,9 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.fields.json import KeyTextTransform, KeyTransform
 
 from academy.quizzes.marking import marks
-from academy.quizzes.models import OVER, Attempt, GradeEvent, ResponseEvent
-from academy.quizzes.models.schedules import FixedKeys
+from academy.quizzes.models import OVER, Attempt, EndReason, GradeEvent, ResponseEvent
 from academy.quizzes.schedules import policy
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import list_being_written
 from labs.queries import compile_once, match_any
 from lessons.access.snapshots import use_snapshot
 from lessons.concepts import own_concepts
@@ -113,16 +112,14 @@ def answers(user: Any) -> list[Result]:
     """The marks that the student may see, oldest first."""
     released = find_released(user)
     submitted = {attempt.pk: attempt.submitted_at for attempt in released if attempt.submitted_at}
-    without_keys = {attempt.pk for attempt, is_whole in released.items() if not is_whole}
     if not submitted:
         return []
-    withheld = Viewer(user).find_hidden(Use.MASTERY)
+    withheld = list_being_written(user)
     shown, results = find_unsubmitted_checks(user), []
     for grade in drop_repeats_in_pages(list_grades(submitted)):
         at = submitted[grade.attempt]
         showing = (grade.uid, grade.variant, find_day(at))
-        waits = grade.has_fixed_key and grade.attempt in without_keys
-        if waits or grade.uid in withheld or shown.get(showing, at) < at:
+        if grade.uid in withheld or shown.get(showing, at) < at:
             continue
         shown[showing] = at
         results.append(
@@ -197,19 +194,14 @@ def _list_checks(user: int) -> QuerySet[ResponseEvent, Any]:
 @compile_once
 def _list_finished(user: int) -> QuerySet[Attempt]:
     own = Attempt.objects.filter(user=user, state__in=OVER).select_related("school_class")
-    return own.order_by("-submitted_at")[:ATTEMPTS_MAX]
+    return own.exclude(finalize_reason=EndReason.COPIED).order_by("-submitted_at")[:ATTEMPTS_MAX]
 
 
 @use_snapshot()
-def find_released(user: Any) -> dict[Attempt, bool]:
-    """Finds the finished attempts whose points the student sees, and whether that includes the
-    points of the quick questions with a fixed key, which come out last.
-    """
+def find_released(user: Any) -> list[Attempt]:
+    """Finds the finished attempts whose points the student sees."""
     own, at = _list_finished(user.pk), policy.now()
     place = attrgetter("quiz_id", "school_class_id")
-    shown = {}
-    for key, attempt in {place(one): one for one in own}.items():  # one policy for each
-        rules = policy.of_attempt(attempt)
-        if rules.narrow(FixedKeys.WORKED).shows("score", at):
-            shown[key] = rules.shows("score", at)
-    return {attempt: shown[place(attempt)] for attempt in own if place(attempt) in shown}
+    alike = {place(one): one for one in own}  # one policy for each
+    shown = {key for key, attempt in alike.items() if policy.of_attempt(attempt).shows("score", at)}
+    return [attempt for attempt in own if place(attempt) in shown]

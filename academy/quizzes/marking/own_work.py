@@ -16,7 +16,6 @@ from academy.quizzes import signals
 from academy.quizzes.attempts.deadlines import rules_of
 from academy.quizzes.marking.judges import JUDGES
 from academy.quizzes.models import Attempt, AttemptItem, State
-from academy.quizzes.models.schedules import FixedKeys
 from academy.quizzes.schedules import policy
 
 HANDED_OVER_MAX = 200  # by one run of the task
@@ -24,7 +23,9 @@ HANDED_OVER_MAX = 200  # by one run of the task
 
 def handle_marked(sender: Any, attempts: Iterable[Attempt], **kwargs: Any) -> None:
     """Receives `signals.marked`."""
-    graded = [one for one in attempts if one.state == State.GRADED and not one.practice]
+    graded = [
+        one for one in attempts if one.state == State.GRADED and not (one.practice or one.is_copy)
+    ]
     items = AttemptItem.objects.filter(attempt__in=graded, dealt__has_any_keys=list(JUDGES))
     if judged := set(items.values_list("attempt", flat=True)):
         Attempt.objects.filter(pk__in=judged).update(awaits_result=True)
@@ -44,9 +45,8 @@ def hand_over_waiting() -> None:
 
 
 def select_shown(attempts: list[Attempt]) -> list[Attempt]:
-    """Judged work does not wait for the fixed keys of the quick questions beside it."""
     rules, at = dict(rules_of(attempts)), policy.now()
-    return [one for one in attempts if rules[one.pk].narrow(FixedKeys.WORKED).shows("score", at)]
+    return [one for one in attempts if rules[one.pk].shows("score", at)]
 
 
 def hand_over(held: list[Attempt]) -> None:

@@ -44,6 +44,8 @@ def reopen(attempt: Attempt, *, minutes: float, actor: Any, reason: str) -> Atte
     ended = interventions.hold(attempt.pk, actor)
     if not ended.is_over:
         raise Refused("Only an attempt that was submitted and counts can be reopened.")
+    if ended.is_copy:
+        raise Refused("Homework takes any number of tries. Give the student a later date instead.")
     enrolments = school_class.memberships.agreed().filter(role=Role.STUDENT, user__is_active=True)
     if not enrolments.filter(user=ended.user_id).exists():
         raise Refused("The student is no longer in this class.")

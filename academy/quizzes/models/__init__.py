@@ -16,6 +16,7 @@ from academy.quizzes.models.attempts import (
     State,
 )
 from academy.quizzes.models.disclosures import Disclosure
+from academy.quizzes.models.homework import Help
 from academy.quizzes.models.notices import Notice
 from academy.quizzes.models.outages import Heartbeat, Outage, WebHost
 from academy.quizzes.models.papers import PreparedItem, PreparedPaper
@@ -35,6 +36,7 @@ __all__ = [
     "EndReason",
     "GradeEvent",
     "Heartbeat",
+    "Help",
     "LateFile",
     "Log",
     "Mode",

@@ -53,11 +53,13 @@ class EndReason(models.TextChoices):
     TIME = "time", "time was up"
     CLOSED = "closed", "the quiz closed"
     STAFF = "staff", "ended by an instructor"
+    COPIED = "copied", "copied from practice"  # for homework
     DOUBLE = "double", "it was started twice"  # only by the migration that forbids this
 
 
 DEALS_KEPT = 10
 VARIANT_IDS_KEPT = 200
+HALVED = "halved"  # in what is dealt: the answer came after help with homework, and earns half
 NO_DEVICE = "none"  # of a reopened attempt, until its student has entered a new code
 OVER = (State.SUBMITTED, State.GRADED, State.NEEDS_REVIEW)
 TIMED_OUT = (EndReason.TIME, EndReason.CLOSED)
@@ -66,7 +68,8 @@ TIMED_OUT = (EndReason.TIME, EndReason.CLOSED)
 def has_result_out(path: str) -> Q:
     """Selects the code, designs or nights whose attempt, at `path`, has shown its result."""
     conditions = {"state": State.GRADED, "awaits_result": False, "school_class__isnull": False}
-    return Q(**{f"{path}__{name}": value for name, value in conditions.items()})
+    is_copy = Q(**{f"{path}__finalize_reason": EndReason.COPIED})  # its original is in practice
+    return Q(**{f"{path}__{name}": value for name, value in conditions.items()}) & ~is_copy
 
 
 def uses_up_attempt(state: str, grading_error: str) -> bool:
@@ -121,6 +124,12 @@ class Attempt(models.Model):
     device = models.CharField(max_length=32, blank=True, default="", db_default="")
     # It is graded, and its student cannot see the result yet (`marking.own_work`).
     awaits_result = models.BooleanField(default=False, db_default=False)
+
+    # It is a copy of homework in which there is more to earn.
+    is_partial = models.BooleanField(default=False, db_default=False)
+    # What its student had been shown when an upgrade changed the rules, and so keeps seeing: for
+    # each of `policy.PARTS`, the highest `FixedKeys` of the questions for which that holds.
+    kept_parts = models.JSONField(null=True, blank=True, editable=False)
 
     earliest_end: datetime | None = None  # an annotation: see `schedules.earliest_end`
 
@@ -212,6 +221,10 @@ class Attempt(models.Model):
     @property
     def practice(self) -> bool:
         return self.school_class_id is None
+
+    @property
+    def is_copy(self) -> bool:
+        return self.finalize_reason == EndReason.COPIED
 
     @property
     def is_result_out(self) -> bool:

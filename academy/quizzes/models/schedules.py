@@ -1,10 +1,7 @@
-"""When a class takes a quiz, by which rules, and what is different for one student. Dates are a
-class's; a quiz's text has none.
-"""
+"""Homework and exams: their dates and rules, and what differs for one student."""
 
 from __future__ import annotations
 
-from datetime import datetime
 from decimal import Decimal
 from typing import Any
 
@@ -14,11 +11,9 @@ from django.db import models
 from django.db.models import F, Q
 
 from labs import clock
-from lessons.item_bank.substitution import substitute
 
 GRACE_S = 15
 TIME_LIMIT_S_MAX = 24 * 3600
-ATTEMPTS_USUAL = 2
 ATTEMPTS_MAX = 20
 TIME_FACTOR_MAX = Decimal(5)
 
@@ -29,14 +24,12 @@ class Aggregate(models.TextChoices):
     MEAN = "mean", "the mean of all attempts"
 
 
-class When(models.TextChoices):
-    """When students see something of a submitted attempt."""
+class Results(models.TextChoices):
+    """When the students of an exam see their results."""
 
-    AT_ONCE = "at_once", "as soon as it is graded"
-    DUE = "due", "after the due date"
-    CLOSED = "closed", "after the quiz closes"
-    RELEASED = "released", "when an instructor releases it"
-    NEVER = "never", "never"
+    RELEASE = "release", "when an instructor releases them"
+    CLOSED = "closed", "when it has closed for everybody"
+    AT_ONCE = "at_once", "marks at once, and solutions when it has closed for everybody"
 
 
 class Mode(models.TextChoices):
@@ -46,7 +39,7 @@ class Mode(models.TextChoices):
 
 
 class FixedKeys(models.IntegerChoices):
-    """The kind of fixed keys in an assessment, which decides what waits for `key_release`."""
+    """The kind of fixed keys in an exam. The points of a quick question give its key away."""
 
     NONE = 0, "none"
     WORKED = 1, "the solutions of essays, challenges, code or designs"
@@ -54,14 +47,14 @@ class FixedKeys(models.IntegerChoices):
 
 
 class QuizSchedule(models.Model):
-    """Moments are in UTC; pages show them on the class's clock. An empty one: from the beginning,
-    without end.
-    """
+    """A class's homework or exam. Moments are in UTC, and an empty one means no limit."""
 
     quiz = models.ForeignKey("lessons.Quiz", on_delete=models.PROTECT, related_name="schedules")
     school_class = models.ForeignKey(
         "classes.SchoolClass", on_delete=models.PROTECT, related_name="quiz_schedules"
     )
+    # Homework is practice with a due date (`quizzes.homework`), so no attempt begins at it.
+    is_homework = models.BooleanField(default=False, db_default=False, editable=False)
     mode = models.CharField(
         max_length=9, choices=Mode.choices, default=Mode.TAKE_HOME, db_default="take_home"
     )
@@ -84,7 +77,7 @@ class QuizSchedule(models.Model):
     attempts_max = models.PositiveSmallIntegerField(
         null=True,
         blank=True,
-        default=ATTEMPTS_USUAL,
+        default=1,
         validators=[MinValueValidator(1), MaxValueValidator(ATTEMPTS_MAX)],
         help_text="Empty: no limit.",
     )
@@ -100,42 +93,35 @@ class QuizSchedule(models.Model):
     # `late` counts calendar days in this time zone, the class's when the rules were saved. Empty:
     # it counts hours.
     late_zone = models.CharField(max_length=64, blank=True, default="", db_default="")
-    score_when = models.CharField(max_length=8, choices=When.choices, default=When.AT_ONCE)
-    feedback_when = models.CharField(max_length=8, choices=When.choices, default=When.AT_ONCE)
-    key_when = models.CharField(max_length=8, choices=When.choices, default=When.CLOSED)
+    results = models.CharField(
+        max_length=7, choices=Results.choices, default=Results.RELEASE, db_default="release"
+    )
+    # A release shows everything, whatever `results` says. Its first step shows only the totals.
     released_at = models.DateTimeField(null=True, blank=True)
-    # Students get only a receipt, whatever the three rules above say. They see their total from
-    # `marks_released_at` on, and from `released_at` on everything that is not set to "never".
-    holds_results = models.BooleanField(default=False, db_default=False)
     marks_released_at = models.DateTimeField(null=True, blank=True, editable=False)
+    # The ids of the private questions whose feedback and keys the release leaves out.
+    omitted = models.JSONField(
+        default=list, db_default=models.Value([], models.JSONField()), blank=True, editable=False
+    )
     # What the rules showed up to this moment is in `disclosures`. They have not changed since.
     disclosures_until = models.DateTimeField(null=True, blank=True, editable=False)
     # When the instructors were last told by mail that the results are ready for release.
     reminded_at = models.DateTimeField(null=True, blank=True, editable=False)
-    # The most that holds for any question that the class is asked. `schedules.stand_ins` sets it.
+    # The most that holds for any question that the class is asked. `kept_questions` sets it.
     fixed_keys = models.PositiveSmallIntegerField(
         choices=FixedKeys.choices, default=FixedKeys.NONE, db_default=0, editable=False
     )
-    # By the id of a published question, the one that is asked instead, or "" if its pool has
-    # enough others. None: an instructor has chosen the lesson's own questions.
-    stand_ins = models.JSONField(
-        default=dict,
-        db_default=models.Value({}, models.JSONField()),
-        null=True,
-        blank=True,
-        editable=False,
-    )
-    # Questions (uids) that the class was asked before they were taken out of the quiz. They are
-    # under embargo as the others are.
+    # The ids of the questions that the class was asked before they were taken out of the quiz.
     former = models.JSONField(default=list, blank=True, editable=False)
-    # Whether the embargo also covers questions with variants, as it did before there were any.
-    hides_variants = models.BooleanField(default=False, db_default=False, editable=False)
-    # The questions that the class keeps as the bank changes (`schedules.kept_questions`): versions
-    # by the ids of their questions, and the quiz's earlier slots.
+    # What an exam keeps as its lesson and the bank change (`schedules.kept_questions`): versions by
+    # the ids of their questions, the quiz's earlier slots, and a digest of the declined changes.
     kept_versions = models.JSONField(
         default=dict, db_default=models.Value({}, models.JSONField()), blank=True, editable=False
     )
     kept_slots = models.JSONField(null=True, blank=True, editable=False)
+    declined = models.CharField(
+        max_length=32, blank=True, db_default="", editable=False, default=""
+    )
     # The class's order and points for the quiz of a lesson (`schedules.layouts`).
     layout = models.JSONField(
         default=list, db_default=models.Value([], models.JSONField()), blank=True, editable=False
@@ -145,15 +131,8 @@ class QuizSchedule(models.Model):
         default=list, db_default=models.Value([], models.JSONField()), blank=True, editable=False
     )
     instructions = models.TextField(blank=True, default="", db_default="")  # plain text
-    # The plan no longer grades it. The row stays for its attempts, but it sets no deadline, imposes
-    # no embargo and takes no new attempts.
+    # The plan no longer grades it. The row stays for its attempts, but it takes no new ones.
     ungraded_at = models.DateTimeField(null=True, blank=True, editable=False)
-    # Whether a student's extra time also moves their due and closing times. It is off only where
-    # that would change a late penalty which was given up to release 0.8.0.
-    extends_dates = models.BooleanField(default=True, db_default=True, editable=False)
-    # Whether a chapter of the shop earns only its gain over the design that is handed out. It is
-    # off only where somebody began up to release 0.8.0.
-    counts_gain = models.BooleanField(default=True, db_default=True, editable=False)
     # The curve (`schedules.curves`): percentage points added, and the percentage that counts as 100
     curve_added = models.DecimalField(
         max_digits=5, decimal_places=2, default=Decimal(0), db_default=Decimal(0), editable=False
@@ -192,9 +171,13 @@ class QuizSchedule(models.Model):
         return f"{self.quiz} in {self.school_class}"
 
     @property
+    def noun(self) -> str:
+        return "homework" if self.is_homework else "exam"
+
+    @property
     def slots(self) -> list[dict[str, Any]]:
-        """The quiz's, with the stand-ins. `layouts.list_slots` adds the class's other changes."""
-        return substitute(self.quiz.slots, self.stand_ins)
+        """`layouts.list_slots` adds the class's own order and points."""
+        return list(self.kept_slots or self.quiz.slots)
 
     @property
     def uids(self) -> set[str]:
@@ -202,21 +185,18 @@ class QuizSchedule(models.Model):
         return {uid for slot in self.slots for uid in slot.get("of", [slot.get("ask")])}
 
     @property
-    def is_sealed(self) -> bool:
-        return self.holds_results and self.released_at is None
+    def timing(self) -> str:
+        """The `results` in force. An edit can fix a key after marks at once were chosen."""
+        tells_keys = self.fixed_keys == FixedKeys.QUICK and self.mode != Mode.PAPER
+        return Results.CLOSED if self.results == Results.AT_ONCE and tells_keys else self.results
+
+    @property
+    def awaits_release(self) -> bool:
+        return not self.is_homework and self.results == Results.RELEASE and not self.released_at
 
     @property
     def withholds_marks(self) -> bool:
-        return self.is_sealed and self.marks_released_at is None
-
-    def is_current(self, at: datetime) -> bool:
-        """False in a class that is only being prepared, such as the copy for next term."""
-        return self.school_class.has_begun(at) or bool(self.opens_at and self.opens_at <= at)
-
-    def get_when(self, what: str) -> str:
-        """The rule in force for the "score", the "feedback" or the "key"."""
-        when: str = getattr(self, f"{what}_when")
-        return When.RELEASED if self.holds_results and when != When.NEVER else when
+        return self.awaits_release and self.marks_released_at is None
 
 
 class PolicyOverride(models.Model):

@@ -27,11 +27,9 @@ from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import Conflict
 from academy.quizzes.marking import late_answers
 from academy.quizzes.models import Attempt, AttemptItem, Outage, State
-from academy.quizzes.models.schedules import FixedKeys
-from academy.quizzes.pages import available_quizzes, door, feedback, lost_session, presentation
+from academy.quizzes.pages import door, feedback, lost_session, presentation
 from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.earliest_end import EARLIEST_END
-from academy.quizzes.schedules.visibility import Viewer
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
 from lessons.access.snapshots import use_snapshot
@@ -117,38 +115,13 @@ def answering(
 ) -> HttpResponse:
     if devices.is_displaced(found):
         return door.offer_move(request, found)
-    embargo = visibility.embargo_of(found)
-    if embargo is not None and embargo.hides:
-        return paused(request, found, embargo)
+    if why := visibility.why_closed(found):
+        return render(request, "quizzes/closed.html", {"attempt": found, "why": why})
     feedback.restore_checks(found, rows)
     if schedule := None if found.practice else policy.schedule_of(found):
         schedule.quiz = found.quiz
-    page = {"attempt": found, "rows": rows, "embargo": embargo, "schedule": schedule, **more}
+    page = {"attempt": found, "rows": rows, "schedule": schedule, **more}
     return render(request, "quizzes/attempt.html", page, status=status)
-
-
-def paused(
-    request: HttpRequest,
-    found: Attempt,
-    embargo: visibility.Embargo,
-    unsaved: Mapping[int, str] | None = None,
-) -> HttpResponse:
-    """Practice whose questions are under embargo meanwhile: what was answered stays. `unsaved`:
-    what was typed and could not be kept.
-    """
-    items = list(found.items.all())
-    page: dict[str, Any] = {
-        "attempt": found,
-        "embargo": embargo,
-        "unsaved": unsaved or {},
-        "size": len(items),
-        "answered": sum(map(presentation.is_answered, items)),
-        "remains": available_quizzes.remains(Viewer(request.user), found.quiz.lesson),
-    }
-    page["can_begin_anew"] = not found.is_review and found.quiz in page["remains"].get(
-        "quizzes", ()
-    )
-    return render(request, "quizzes/paused.html", page, status=422 if unsaved else 200)
 
 
 def asks(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
@@ -168,21 +141,18 @@ def asks(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
 
 @use_snapshot()
 def over(request: HttpRequest, found: Attempt) -> HttpResponse:
-    if schedule := visibility.find_seal(found):
-        page = describe_ending(found)
-        if not schedule.withholds_marks and found.is_over:
-            page |= describe_result(found, policy.of_attempt(found), hides_rows=True)
+    page, why = describe_ending(found), visibility.why_closed(found)
+    if found.practice and why:
+        return render(request, "quizzes/closed.html", {"attempt": found, "why": why})
+    if why:
+        schedule = page["schedule"] = policy.schedule_of(found)
+        if schedule and found.is_over and not schedule.withholds_marks:
+            page |= describe_result(found) | {"rows": []}
         return render(request, "quizzes/receipt.html", page)
-    rules = policy.of_attempt(found)
-    embargo = visibility.embargo_of(found, rules)
-    page = describe_ending(found) | {
-        "rows": [],
-        "embargo": embargo,
-        "waits": presentation.waits(found),
-    }
-    if not page["waits"]:
-        page |= describe_result(found, rules, hides_rows=embargo is not None and embargo.hides)
-    return render(request, "quizzes/over.html", page)
+    page |= {"rows": [], "waits": presentation.waits(found)}
+    return render(
+        request, "quizzes/over.html", page | ({} if page["waits"] else describe_result(found))
+    )
 
 
 def describe_ending(found: Attempt) -> dict[str, Any]:
@@ -206,19 +176,17 @@ def may_get_time_back(found: Attempt) -> bool:
     return Outage.objects.filter(start__lt=end, end__gt=since).exists()
 
 
-def describe_result(found: Attempt, rules: policy.Policy, hides_rows: bool) -> dict[str, Any]:
-    rules = visibility.restrict_rules(found, rules)
-    shows = visibility.disclose(rules)
+def describe_result(found: Attempt) -> dict[str, Any]:
+    shows = visibility.disclose_attempt(found)
     rows, score = presentation.looked_back(found, shows)
-    credit = rules.credit(found)
+    credit = shows.rules.credit(found)
     return {
-        "rows": [] if hides_rows else rows,
+        "rows": rows,
         "score": score,
-        "percent": presentation.percent(score, rules.curve, credit),
+        "percent": presentation.percent(score, shows.rules.curve, credit),
         "shows": shows,
-        "is_feedback_due_later": not rules.narrow(FixedKeys.NONE).shows("feedback", shows.at),
         "credit": None if credit == 1 else credit,
-        "rules": rules,
+        "rules": shows.rules,
     }
 
 
@@ -328,22 +296,16 @@ def read_ids(fields: Mapping[str, Any]) -> dict[str, Any]:
 def save_all(request: HttpRequest, found: Attempt, sent: Mapping[int, Sent]) -> HttpResponse | None:
     """Save the answers. Returns the page to show where something needs the student first."""
     conflict: list[Any] = []
-    lost: list[int] = []
     too_late = None
     outcomes = lifecycle.save_many(found.pk, request.user, sent, lambda item: sent[item.slot])
-    for slot, outcome in outcomes.items():
+    for outcome in outcomes.values():
         if isinstance(outcome, Conflict):
             conflict += outcome.items
-        elif isinstance(outcome, refusals.AttemptPaused):
-            lost.append(slot)
         elif isinstance(outcome, refusals.AttemptOver):
             too_late = outcome
     if too_late:
         messages.error(request, str(too_late))
         return redirect("quizzes:attempt", found.pk)
-    embargo = visibility.embargo_of(found)
-    if embargo is not None and embargo.hides and lost:
-        return paused(request, found, embargo, {slot: typed(request, slot) for slot in lost})
     return conflicted(request, found, Conflict(conflict), sent) if conflict else None
 
 
@@ -363,14 +325,6 @@ def conflicted(
             theirs.locked = True
         rows.append(row)
     return answering(request, found, rows, status=409, conflicts=sorted(stored))
-
-
-def typed(request: HttpRequest, slot: int) -> str:
-    """An answer as the form sent it."""
-    fields = presentation.fields_of(request.POST, slot)
-    return ", ".join(
-        value for name, values in fields.items() if name != "rev" for value in values if value
-    )
 
 
 def key_of(request: HttpRequest) -> uuid.UUID:
@@ -398,6 +352,6 @@ def abandon(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("quizzes:attempt", pk)
-    if found.is_review:
+    if found.is_review or visibility.why_closed(found):
         return redirect("learning:path")
     return redirect("quizzes:quiz", found.quiz.name)

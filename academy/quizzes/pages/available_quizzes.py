@@ -19,14 +19,10 @@ from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
 from academy.quizzes.pages import presentation
 from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.policy import Policy
-from academy.quizzes.schedules.visibility import Use, Viewer
 from labs.queries import compile_once
-from lessons.access import readers
 from lessons.access.snapshots import use_snapshot
-from lessons.course import embeds
-from lessons.course.outlines import load_open_shape
 from lessons.item_bank import question_store
-from lessons.models import Lesson, Quiz
+from lessons.models import Quiz
 
 SHOWN_MAX = 20  # practice attempts in a list
 
@@ -60,6 +56,18 @@ class Offer:
         return any(one.percent is not None for one in self.past)
 
     @property
+    def best(self) -> PastAttempt | None:
+        return max(self.past, key=lambda one: one.percent or 0, default=None)
+
+    @property
+    def best_percent(self) -> Any:
+        return self.best.percent if self.best else None
+
+    @property
+    def waits_for_staff(self) -> bool:
+        return any(one.attempt.state == State.NEEDS_REVIEW for one in self.past)
+
+    @property
     def has_opened(self) -> bool:
         return self.rules.opens_at is None or self.rules.opens_at <= self.at
 
@@ -89,7 +97,7 @@ def past(found: list[Attempt]) -> list[PastAttempt]:
     for one in found:
         score, percent = scores.get(one.pk), None
         if score is not None and not score.open:
-            rules = visibility.find_score_rules(one)
+            rules = visibility.find_rules(one)
             if visibility.disclose(rules)["total"]:
                 percent = presentation.percent(score, rules.curve, rules.credit(one))
         rows.append(PastAttempt(attempt=one, percent=percent))
@@ -111,13 +119,16 @@ def make_offer(user: Any, schedule: QuizSchedule, own: list[PastAttempt]) -> Off
     running = next((one.attempt for one in own if one.attempt.state == State.IN_PROGRESS), None)
     rules, at = policy.for_user(schedule, user), policy.now()
     made = sum(one.attempt.is_used_up for one in own)
-    refused = "" if running else lifecycle.why_not_begin(schedule.quiz, rules, made, at)
+    if schedule.is_homework:
+        refused = "" if rules.goes_on(at) else "The homework is closed."
+    else:
+        refused = "" if running else lifecycle.why_not_begin(rules, made, at)
     return Offer(schedule=schedule, rules=rules, past=own, running=running, refused=refused, at=at)
 
 
-def schedules_of(user: Any, **where: Any) -> list[QuizSchedule]:
+def schedules_of(user: Any) -> list[QuizSchedule]:
     """Of the classes in which the user is a student."""
-    return list(_select_schedules(user).filter(**where)) if is_somebody(user) else []
+    return _list_all_schedules(user.pk) if is_somebody(user) else []
 
 
 def _select_schedules(user: Any) -> QuerySet[QuizSchedule]:
@@ -149,18 +160,10 @@ def _list_attempts(user: int, quiz: int) -> QuerySet[Attempt]:
     return _select_attempts(user).filter(quiz=quiz, is_review=False)
 
 
-def describe_embargo(user: Any, quiz: Quiz) -> dict[str, Any]:
-    viewer = Viewer(user)
-    embargo = viewer.find_embargo(quiz)
-    if embargo is not None and embargo.hides:
-        return {"embargo": embargo, "remains": remains(viewer, quiz.lesson)}
-    return {"embargo": embargo, "left_out": len(viewer.find_hidden(Use.PRACTICE, quiz.uids))}
-
-
 def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
     page: dict[str, Any] = {"offers": [], "practice": [], "running": None}
-    if not quiz.is_from_bank:  # whose page offers no practice
-        page |= describe_embargo(user, quiz)
+    if quiz.lesson:
+        page["why_no_practice"] = visibility.why_no_practice(user, quiz)
     if not user.is_authenticated:
         return page
     own = _list_attempts(user.pk, quiz)
@@ -175,34 +178,17 @@ def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
     }
 
 
-def open_quizzes(viewer: Viewer, name: str | None = None) -> list[Quiz]:
+def open_quizzes(user: Any, name: str | None = None) -> list[Quiz]:
     """Those that this user can practise, or only the one with this name."""
-    asked = question_store.list_quizzes(viewer.user, name)
-    return [quiz for quiz in asked if (name or quiz.is_listed) and viewer.may_practise(quiz)]
-
-
-def remains(viewer: Viewer, lesson: Lesson | None) -> dict[str, Any]:
-    """What a lesson has to practise while a quiz of it is closed: its other quizzes, and its labs
-    as (title, block).
-    """
-    user = viewer.user
-    if lesson is None or not readers.may_read(user, lesson):
-        return {}
-    shown = load_open_shape(user, lesson).labs if lesson.published is not None else ()
-    labs = [(info["title"], name) for name, slug in shown if (info := embeds.find_lab_info(slug))]
-    return {
-        "lesson": lesson,
-        "quizzes": [one for one in open_quizzes(viewer) if one.lesson_id == lesson.pk],
-        "labs": labs,
-    }
+    asked = (one for one in question_store.list_quizzes(user, name) if name or one.is_listed)
+    return [one for one in asked if not (one.is_exam and visibility.why_no_practice(user, one))]
 
 
 def of_user(user: Any) -> dict[str, Any]:
-    schedules = _list_all_schedules(user.pk) if is_somebody(user) else []
     return {
-        "offers": list_offers(user, schedules, _list_in_classes(user.pk)),
+        "offers": list_offers(user, schedules_of(user), _list_in_classes(user.pk)),
         "practice": past(_list_recent_practice(user.pk)),
-        "quizzes": open_quizzes(Viewer(user)),
+        "quizzes": open_quizzes(user),
     }
 
 

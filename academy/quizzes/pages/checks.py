@@ -19,9 +19,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
 from academy.quizzes.attempts import challenges, lifecycle, tries
+from academy.quizzes.homework import jobs as homework
 from academy.quizzes.marking import marks
 from academy.quizzes.models import AttemptItem, State
-from academy.quizzes.pages import attempts, feedback, presentation, steps
+from academy.quizzes.pages import assignments, attempts, feedback, presentation, steps
 from academy.quizzes.pages.drafts import OUTDATED, item_of, part
 from academy.quizzes.pages.labs import seen
 from academy.quizzes.schedules import policy, visibility
@@ -57,14 +58,13 @@ def check(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
         item = item_of(request, pk, slot)
     context = {"item": item, "attempt": item.attempt, "is_in_form": piece, "takes_focus": True}
     context |= said_to(request, item)
-    return render(
-        request, "quizzes/parts/checked.html" if piece else "quizzes/checked.html", context
-    )
+    template = "quizzes/parts/checked.html" if piece else "quizzes/checked.html"
+    return assignments.announce_result(render(request, template, context))
 
 
 def why_no_check(item: AttemptItem) -> str:
     attempt = item.attempt
-    if attempt.practice and (why := visibility.why_no_feedback(attempt, policy.now())):
+    if attempt.practice and (why := visibility.why_no_feedback(attempt)):
         return why
     is_practising = attempt.practice and attempt.state == State.IN_PROGRESS
     return "" if is_practising and presentation.asked(item).is_checked else NOT_NOW
@@ -84,8 +84,7 @@ def said_to(request: HttpRequest, item: AttemptItem) -> dict[str, Any]:
         if item.dealt is None:
             return {"refused": OUTDATED}
     elif (wanted := request.POST.get("check", "")) in tries.HELP and item.tries:
-        tries.give_help(item, wanted)
-        return {"row": feedback.build_row(item)}
+        return {"row": feedback.give_help(item, wanted)}
     try:
         answer = presentation.read(item, presentation.fields_of(request.POST, item.slot))
         if challenges.is_challenge(item):
@@ -97,8 +96,14 @@ def said_to(request: HttpRequest, item: AttemptItem) -> dict[str, Any]:
         marks.mark(item, answer)  # an answer that cannot be marked is no try
     except (Unreadable, LabError) as error:
         return {"refused": str(error)}
-    lifecycle.note_check(item, answer, policy.now())
+    note_check(item, answer)
     return {"row": feedback.build_row(item)}
+
+
+def note_check(item: AttemptItem, answer: Any) -> None:
+    lifecycle.note_check(item, answer, policy.now())
+    if not item.attempt.is_review:
+        homework.follow_work(item.attempt.user_id, item.attempt.quiz.name)
 
 
 def said_to_runs(item: AttemptItem, answer: Any) -> dict[str, Any]:
@@ -117,7 +122,7 @@ def said_to_runs(item: AttemptItem, answer: Any) -> dict[str, Any]:
         return {"refused": verdict}
     if verdict.outcome == "fault":
         return {"refused": "This try cannot be checked, because the lab has a fault."}
-    lifecycle.note_check(item, answer, policy.now())
+    note_check(item, answer)
     return {"row": presentation.checked_run(item, answer, looked, verdict)}
 
 

@@ -12,12 +12,13 @@ from decimal import Decimal
 from django.utils.html import format_html_join
 from django.utils.safestring import mark_safe
 
-from academy.quizzes.attempts.tries import keep_mark
+from academy.quizzes.attempts import tries as stored_tries
+from academy.quizzes.homework import help
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.pages import presentation
 from academy.quizzes.pages.presentation import Row
-from academy.quizzes.schedules import policy, visibility
+from academy.quizzes.schedules import visibility
 from labs.engine.errors import LabError
 from lessons.concepts.published_concepts import load_readable_concepts
 from lessons.item_bank import question_store
@@ -55,6 +56,19 @@ def build_row(item: AttemptItem) -> Row:
     return row
 
 
+def give_help(item: AttemptItem, wanted: str) -> Row:
+    """For an item that has `tries`. In open homework, the row may ask first."""
+    attempt, is_confirmed = item.attempt, wanted == stored_tries.CONFIRMED
+    subject = help.name_subject(item.question_version.question.uid, item.dealt)
+    is_free = wanted == "hint" or (attempt.is_review and not attempt.page_slot)
+    if is_free or help.grant_help(
+        attempt.user, attempt.quiz.name, subject, is_confirmed=is_confirmed
+    ):
+        stored_tries.give_help(item, "solution" if is_confirmed else wanted)
+        return build_row(item)
+    return replace(build_row(item), asks_first=True)
+
+
 def recall_mark(item: AttemptItem) -> Mark:
     """The last try is replayed once, so that opening its page again waits for no worker."""
     answer = item.tries["answer"]
@@ -62,7 +76,9 @@ def recall_mark(item: AttemptItem) -> Mark:
         said = tuple(Feedback(**part) for part in stored["said"])
         return Mark(fraction=Decimal(stored["fraction"]), said=said)
     mark = marks.mark(item, answer)
-    keep_mark(item, answer, {"fraction": str(mark.fraction), "said": list(map(asdict, mark.said))})
+    stored_tries.keep_mark(
+        item, answer, {"fraction": str(mark.fraction), "said": list(map(asdict, mark.said))}
+    )
     return mark
 
 
@@ -88,6 +104,6 @@ def restore_checks(attempt: Attempt, rows: list[Row]) -> None:
         for row in rows
         if row.item.tries and row.item.tries["answer"] == row.item.draft and not row.conflict
     ]
-    if checked and not visibility.why_no_feedback(attempt, policy.now()):
+    if checked and not visibility.why_no_feedback(attempt):
         for row in checked:
             row.last_check = build_row(row.item)

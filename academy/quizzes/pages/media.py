@@ -13,7 +13,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import AttemptItem, QuizSchedule, State
 from academy.quizzes.pages import presentation
 from academy.quizzes.schedules import visibility
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.schedules.visibility import list_being_written
 from lessons.content.media import address_of, names_in
 from lessons.content.quiz_display import Display
 from lessons.item_bank import question_store
@@ -44,7 +44,7 @@ def is_asked_in_page(user: Any, versions: Collection[QuestionVersion]) -> bool:
     """A page shows a question before its reader has an attempt."""
     inline = Quiz.objects.filter(display=Display.INLINE, is_asked=True)
     uids = {uid for quiz in inline for uid in quiz.uids}
-    uids -= Viewer(user).find_hidden(Use.REVIEW)
+    uids -= list_being_written(user)
     return select_public(user).filter(uid__in=uids, current__in=versions).exists()
 
 
@@ -54,9 +54,9 @@ def can_be_practised(versions: Collection[QuestionVersion]) -> bool:
         question__current=F("pk"),
         question__lesson__published__isnull=False,
         question__lesson__audience=Audience.EVERYONE,
+        question__is_private=False,
     )
-    uids = set(published.values_list("question__uid", flat=True))
-    return bool(uids and uids - Viewer().find_hidden(Use.PUBLIC))
+    return published.exists()
 
 
 def teaches(user: Any, uids: set[str]) -> bool:

@@ -59,6 +59,7 @@ class Row:
     mistakes: Sequence[tuple[str, str]] = ()  # a part of the answer, and what is wrong with it
     hint: str = ""
     offers_hint: bool = False
+    asks_first: bool = False  # whether to show the solution, which halves a homework's mark
     last_check: Row | None = None  # in a practice quiz that is opened again
 
     @property

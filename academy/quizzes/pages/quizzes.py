@@ -17,6 +17,7 @@ from django.views.decorators.http import require_POST, require_safe
 from academy.classes.access import STAFF
 from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.attempts import lifecycle
+from academy.quizzes.homework import jobs as homework
 from academy.quizzes.pages import assignments, available_quizzes, door
 from academy.quizzes.pages.attempts import whole
 from academy.quizzes.preparation import demand
@@ -80,6 +81,9 @@ def quiz(request: HttpRequest, name: str) -> HttpResponse:
         taught = found.schedules.filter(school_class__in=staff.values("school_class")).last()
         if taught:
             return redirect("quiz_management:assessment", taught.school_class_id, taught.pk)
+    page["homework"] = [
+        one for one in page["offers"] if one.schedule.is_homework and not one.refused
+    ]
     if found.is_from_bank:
         return render(request, "quizzes/exam.html", page)
     if not found.task:
@@ -107,6 +111,10 @@ def begin(request: HttpRequest, name: str) -> HttpResponse:
     starting a lab does.
     """
     found = known(request, name)
+    if not request.POST.get("class") and request.user.pk:
+        homework.follow_work(request.user.pk, name)  # for results from before an upgrade
+        if task := found.task and assignments.find_task(found):
+            return redirect(task.url)
     school_class = None
     if request.POST.get("class"):
         if not request.user.is_authenticated:
@@ -119,7 +127,6 @@ def begin(request: HttpRequest, name: str) -> HttpResponse:
     user: Any = import_string(settings.LABS_ENSURE_USER)(request)
     try:
         made = lifecycle.begin(user, found, school_class)
-        assignments.carry_work_over(made)
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("quizzes:quiz", name)

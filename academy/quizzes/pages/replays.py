@@ -16,7 +16,7 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import AttemptItem
 from academy.quizzes.pages import feedback, presentation
 from academy.quizzes.pages.drafts import item_of
-from academy.quizzes.schedules import policy, visibility
+from academy.quizzes.schedules import visibility
 from labs import runs
 from labs.engine.errors import LabError
 from labs.models import Run
@@ -35,7 +35,7 @@ def find_feedback(item: AttemptItem) -> tuple[presentation.Row | None, Mapping[s
         shows = presentation.releases(attempt).narrow(item.question_version)
         row = presentation.reviewed(graded, shows)
         return row, row.facts
-    if not item.tries or visibility.why_no_feedback(attempt, policy.now()):
+    if not item.tries or visibility.why_no_feedback(attempt):
         return None, {}
     row = feedback.build_row(item)
     return row, row.grade.facts if row.grade and row.show_key else {}

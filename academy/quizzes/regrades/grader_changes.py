@@ -12,6 +12,7 @@ from django.db.models import Q
 
 from academy.classes.models import SchoolClass
 from academy.quizzes.marking import marks
+from academy.quizzes.marking.marks import apply_help
 from academy.quizzes.models import OVER, GradeEvent
 from lessons.item_bank import question_store
 from lessons.models import Question
@@ -66,4 +67,4 @@ def compute_gain(
         mark = question_store.get_question_type(question).grade(question, dealt, answer)
     except Exception:  # the type may be anybody's; the regrade will say what went wrong
         return None
-    return mark.fraction - fraction
+    return apply_help(mark, dealt).fraction - fraction

@@ -117,6 +117,7 @@ def mark_by(version: QuestionVersion, row: Graded) -> Mark:
             question = dealing.load_correction(version, asked, row.item.dealt)
             kind.fits(question, asked, answer)
         mark = kind.grade(question, judges.with_verdict(row.item, answer, version=version), answer)
+        mark = marks.apply_help(mark, row.item.dealt)
         if LINE in mark.facts:  # statistics list the answers of the version that was asked
             mark = replace(mark, facts=kind.grade(asked, row.item.dealt, answer).facts)
         return (

@@ -57,7 +57,7 @@ def correct_original(key: QuestionVersion, user: Any) -> None:
     if key.question.stands_alone:
         [question] = check_questions([written.read(key.question.uid, key.source)])
         with transaction.atomic():
-            standalone.revise_question(key.question, question, str(key.corrects.n))
+            standalone.revise_question(key.question, question, str(key.corrects.n), user)
             keep_accepted_answers(key, key.corrects)
     else:
         publish_in_lesson(key, key.corrects, user)

@@ -1,1 +1,1 @@
-"""When a class takes a quiz and by which rules, and which questions are under embargo meanwhile."""
+"""When a class takes its homework and exams, by which rules, and who may see what of them."""

@@ -1,67 +1,67 @@
-"""Finds the schedules that somebody can still take, in SQL. `policy` has one student's dates."""
+"""When the last student of a class finishes an assessment. `policy` has one student's dates.
 
-from __future__ import annotations
+Sections, extra time, personal dates, reopened attempts and the grace period all count. A personal
+closing stops counting once its student has finished their last attempt.
+"""
 
 from datetime import datetime
-from decimal import Decimal
-from typing import Any
 
-from django.db.models import DateTimeField, Exists, F, Func, OuterRef, Q, QuerySet, Subquery
-from django.db.models.functions import Coalesce, Greatest
+from django.db.models import BooleanField, F, Func, QuerySet, Value
 
-from academy.classes.models import Membership
-from academy.quizzes.models import (
-    Attempt,
-    PolicyOverride,
-    QuizSchedule,
-    SectionDates,
-    State,
+from academy.quizzes.models import QuizSchedule
+
+ATTEMPTS = """
+FROM quizzes_attempt
+WHERE quiz_id = s.quiz_id AND school_class_id = s.school_class_id AND state <> 'voided'
+"""
+LONGEST_EXTRA_S = """
+floor(greatest(
+    s.time_limit_s,
+    (SELECT max(time_factor) * s.time_limit_s FROM classes_membership
+     WHERE school_class_id = s.school_class_id AND time_factor IS NOT NULL AND dropped_at IS NULL),
+    (SELECT max(coalesce(newest.time_limit_s, s.time_limit_s) * coalesce(newest.factor, 1))
+     FROM (SELECT DISTINCT ON (user_id) time_limit_s, time_factor AS factor
+           FROM quizzes_policyoverride WHERE schedule_id = s.id ORDER BY user_id, id DESC) newest)
+))::integer - s.time_limit_s
+"""
+# Of the schedule `s`, and infinite without a closing. Attempts are only read after the closing,
+# because an autosave can run this.
+ENDS_AT = f"""
+greatest(
+    greatest(
+        greatest(
+            coalesce(s.closes_at, 'infinity'),
+            (SELECT max(coalesce(closes_at, 'infinity')) FROM quizzes_sectiondates
+             WHERE schedule_id = s.id)
+        ) + coalesce({LONGEST_EXTRA_S}, 0) * interval '1 second',
+        (SELECT max(own.closes_at)
+         FROM (SELECT DISTINCT ON (user_id) user_id, closes_at, attempts_max
+               FROM quizzes_policyoverride WHERE schedule_id = s.id ORDER BY user_id, id DESC) own
+         JOIN classes_membership member
+             ON member.user_id = own.user_id AND member.school_class_id = s.school_class_id
+         WHERE own.closes_at > s.closes_at AND member.dropped_at IS NULL AND (
+             s.attempts_max IS NULL
+             OR (SELECT count(*) {ATTEMPTS} AND user_id = own.user_id AND state <> 'in_progress')
+                < greatest(own.attempts_max, s.attempts_max + member.extra_attempts)
+         ))
+    ) + s.grace_s * interval '1 second',
+    CASE WHEN s.closes_at <= clock_timestamp() THEN greatest(
+        (SELECT max(submitted_at) {ATTEMPTS}),
+        (SELECT max(deadline_at) + s.grace_s * interval '1 second' {ATTEMPTS}
+         AND submitted_at IS NULL)
+    ) END
 )
+"""  # noqa: S608 - built of constants
 
 
-def select_open(
-    rows: QuerySet[QuizSchedule], at: datetime, also: Q | None = None
-) -> QuerySet[QuizSchedule]:
-    """Those that have not closed for everybody, also if only one student or section has time.
-    Those that match `also` are kept in any case.
-    """
-    own = PolicyOverride.objects.filter(schedule=OuterRef("schedule"), user=OuterRef("user"))
-    newest = PolicyOverride.objects.filter(pk=Subquery(own.order_by("-pk").values("pk")[:1]))
-    longer = newest.filter(schedule=OuterRef("pk"), closes_at__gt=at)
-    reopened = Attempt.objects.filter(
-        quiz=OuterRef("quiz"),
-        school_class=OuterRef("school_class"),
-        state=State.IN_PROGRESS,
-        reopened_until__gt=at,
-    )
-    is_open = Q(closes_at=None) | Q(closes_at__gt=at)
-    sections = SectionDates.objects.filter(is_open, schedule=OuterRef("pk"))
-    not_over = is_open | Exists(longer) | Exists(reopened) | Exists(sections) | (also or Q())
-    # Last, because PostgreSQL keeps this order, and the extra time reads every member of a class.
-    extended = Q(extends_dates=True, time_limit_s__isnull=False) & Q(extra_time_ends_at__gt=at)
-    last = Subquery(sections.order_by("-closes_at").values("closes_at")[:1])
-    rows = rows.annotate(section_closes_at=last)
-    return rows.alias(extra_time_ends_at=express_last_closing(newest)).filter(not_over | extended)
+class EndsAfter(Func):
+    """Takes the key of a schedule and a moment."""
+
+    template = f"((SELECT {ENDS_AT} FROM quizzes_quizschedule s WHERE s.id = %(expressions)s)"  # noqa: S608
+    arg_joiner = ") > "
+    output_field = BooleanField()
 
 
-def express_last_closing(overrides: QuerySet[PolicyOverride]) -> Func:
-    """When a schedule's last section closes, plus the longest extra time that anybody has."""
-
-    def find_largest(rows: QuerySet[Any], value: Any) -> Subquery:
-        ordered = rows.annotate(value=value).order_by(F("value").desc(nulls_last=True))
-        return Subquery(ordered.values("value")[:1])
-
-    members = Membership.objects.filter(school_class=OuterRef("school_class"))
-    own_s = Coalesce("time_limit_s", "schedule__time_limit_s") * Coalesce("time_factor", Decimal(1))
-    longest_s = Greatest(
-        find_largest(members, F("time_factor")) * F("time_limit_s"),
-        find_largest(overrides.filter(schedule=OuterRef("pk")), own_s),
-    )
-    sections = SectionDates.objects.filter(schedule=OuterRef("pk"))
-    return Func(
-        Greatest("closes_at", find_largest(sections, F("closes_at"))),
-        longest_s - F("time_limit_s"),
-        template="(%(expressions)s * interval '1 second')",
-        arg_joiner=" + ",
-        output_field=DateTimeField(),
-    )
+def select_open(rows: QuerySet[QuizSchedule], at: datetime) -> QuerySet[QuizSchedule]:
+    """Those that somebody can still take, now or once they open."""
+    return rows.filter(EndsAfter(F("pk"), Value(at)))

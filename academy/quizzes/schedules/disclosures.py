@@ -1,33 +1,24 @@
-"""When each student could first see the solutions of an assessment.
+"""When each student could first see the solutions of an exam.
 
 Solutions also appear by date, when no code runs. So the present rules tell what has been shown
 since they last changed, and that is written down before they change again. Hiding the results or
 moving a date therefore erases nothing, and a new rule never claims the past.
 
-A graded exercise or brief has no key. Its solutions are other pages, which report their readers.
-
-The solutions count as shown:
-
-- of a quiz or an exam, when a student who has submitted can open the key, or the feedback if the
-  key is never shown. Without a fixed key, and unless it is on paper, only a reopened attempt is
-  reported;
-- of a graded exercise or brief, when the student opens a related solution, or a gallery with a
-  classmate's design;
-- of a graded incident or lab, never, because a post-mortem is final before its debrief, and a lab
-  shows no solution.
+The solutions count as shown when a student who has submitted an exam can open them. Without a fixed
+key, and unless it is on paper, only a reopened attempt is reported. Homework is open, so it has no
+such moment.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from datetime import datetime
 from typing import Any, NamedTuple
 
 from django.db.models import Min
 
-from academy.classes.models import Role, SchoolClass
+from academy.classes.models import SchoolClass
 from academy.quizzes.models import Attempt, Disclosure, QuizSchedule
-from academy.quizzes.models.schedules import When
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
 
@@ -55,24 +46,15 @@ def load_times(
     return derived | dict(schedule.disclosures.values_list("user", "at"))
 
 
-def name_solutions(schedule: QuizSchedule) -> str:
-    """Where the key is never shown, the feedback is what gives the answers away."""
-    return "feedback" if schedule.key_when == When.NEVER else "key"
-
-
 def derive_times(
     schedule: QuizSchedule, now: datetime, submitters: Submitters | None = None
 ) -> Iterator[tuple[int, datetime]]:
     """By the present rules. Only a student who has submitted has a page with solutions."""
-    if schedule.is_sealed or schedule.quiz.task:
+    if schedule.awaits_release or schedule.is_homework or schedule.quiz.task:
         return
     submitted, find_rules = submitters or load_submitters(schedule)
-    part = name_solutions(schedule)
-    is_at_once = schedule.get_when(part) == When.AT_ONCE
     for user, submitted_at in submitted.items():
-        rules = policy.within(schedule.school_class, find_rules(user))
-        is_prompt = is_at_once and not rules.waits_for_keys(part)
-        shown_at = submitted_at if is_prompt else rules.find_shown_at(part)
+        shown_at = policy.within(schedule.school_class, find_rules(user)).solutions_at
         if shown_at and shown_at <= now:
             yield user, max(shown_at, submitted_at, schedule.disclosures_until or shown_at)
 
@@ -97,14 +79,3 @@ def record_before_unarchiving(instance: SchoolClass, **signal: Any) -> None:
         )
         for schedule in closed.select_related("quiz", "school_class").order_by("pk"):
             record_times(schedule)
-
-
-def record_reading(user: Any, tasks: Collection[str]) -> None:
-    """The user has opened a solution of these tasks, such as "brief chat"."""
-    schedules = QuizSchedule.objects.filter(
-        quiz__task__in=tasks,
-        school_class__memberships__user=user.pk,
-        school_class__memberships__role=Role.STUDENT,
-    )
-    rows = [Disclosure(schedule=schedule, user=user, at=policy.now()) for schedule in schedules]
-    Disclosure.objects.bulk_create(rows, ignore_conflicts=True)

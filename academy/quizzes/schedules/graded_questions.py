@@ -1,4 +1,4 @@
-"""Finds the questions that a class is answering for marks, but that no embargo hides.
+"""Finds the questions of the exams that a class is taking.
 
 Practice deals other variants of them. A worked solution in a lecture or a handout still gives the
 method away, so the instructor gets a warning.
@@ -17,7 +17,7 @@ NOTICE = timedelta(days=1)  # a handout is printed the day before
 
 
 def find_graded_questions(school_class: SchoolClass | None) -> dict[str, list[str]]:
-    """By a question's id, the titles of the quizzes and exams that are open or about to open."""
+    """By a question's id, the titles of the exams that are open or about to open."""
     if school_class is None:
         return {}
     now = policy.now()
@@ -26,6 +26,7 @@ def find_graded_questions(school_class: SchoolClass | None) -> dict[str, list[st
         | Q(opens_at__lte=now + NOTICE)
         | Q(section_dates__opens_at__lte=now + NOTICE),
         school_class=school_class,
+        is_homework=False,
         ungraded_at=None,
     )
     titles: dict[str, list[str]] = {}

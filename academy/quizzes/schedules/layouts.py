@@ -8,15 +8,14 @@ lesson, so there the schedule has a layout: `[key of a slot, its points or ""]`,
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from typing import Any
 
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules import kept_questions
 from academy.quizzes.schedules.policy import Policy
 from lessons.item_bank.question_store import OWN_POINTS
-from lessons.item_bank.substitution import Slot as Slot
-from lessons.item_bank.substitution import substitute
 from lessons.models import Quiz
 
+Slot = dict[str, Any]
 Layout = Sequence[Sequence[str]]
 
 
@@ -54,8 +53,7 @@ def list_slots(schedule: QuizSchedule) -> list[Slot]:
 
 def adapt_slots(quiz: Quiz, rules: QuizSchedule | Policy) -> list[Slot]:
     """The quiz as one class takes it."""
-    slots = substitute(kept_questions.list_slots(quiz, rules.kept_slots), rules.stand_ins)
-    return leave_out(arrange(slots, rules.layout), rules.left_out)
+    return leave_out(arrange(rules.kept_slots or quiz.slots, rules.layout), rules.left_out)
 
 
 def deal_points(slots: Iterable[Slot], uid: str) -> Mapping[str, str]:

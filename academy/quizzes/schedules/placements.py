@@ -12,7 +12,7 @@ from decimal import Decimal
 
 from academy.formats.plurals import counted
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules import key_release
+from academy.quizzes.schedules.closing import ENDS_AT
 from labs.queries import fetch_rows
 from lessons.access.snapshots import read_once
 
@@ -20,32 +20,18 @@ DATES = ("opens_at", "due_at", "closes_at")
 # What all students share is materialised, or PostgreSQL would compute it again for each of them.
 PLACEMENTS = f"""
 WITH shared AS MATERIALIZED (
-SELECT s.id, s.quiz_id, s.school_class_id, s.fixed_keys,
-       (SELECT greatest(max(due_at), s.due_at) FROM quizzes_sectiondates WHERE schedule_id = s.id
-        HAVING count(*) > 0) AS last_due_at,
-       (SELECT greatest(max(closes_at), s.closes_at) FROM quizzes_sectiondates
-        WHERE schedule_id = s.id HAVING count(*) > 0) AS last_closes_at,
-       s.attempts_max IS DISTINCT FROM 1 OR EXISTS (
-           SELECT FROM quizzes_policyoverride WHERE schedule_id = s.id AND attempts_max > 1
-       ) AS may_retry,
-       {key_release.DELAY} AS keys_delay
-FROM quizzes_quizschedule s, LATERAL (
-    SELECT CASE WHEN s.extends_dates THEN floor(greatest(
-        s.time_limit_s,
-        (SELECT max(time_factor) * s.time_limit_s FROM classes_membership
-         WHERE school_class_id = s.school_class_id AND time_factor IS NOT NULL
-           AND dropped_at IS NULL),
-        (SELECT max(coalesce(newest.time_limit_s, s.time_limit_s) * coalesce(newest.factor, 1))
-         FROM (SELECT DISTINCT ON (user_id) time_limit_s, time_factor AS factor
-               FROM quizzes_policyoverride WHERE schedule_id = s.id
-               ORDER BY user_id, id DESC) newest)
-    ))::integer - s.time_limit_s END
-) extra (seconds)
+SELECT s.id, s.quiz_id, s.school_class_id,
+       CASE WHEN s.results <> 'release' AND NOT s.is_homework
+            THEN nullif({ENDS_AT}, 'infinity') - s.closes_at - s.grace_s * interval '1 second'
+       END AS end_delay
+FROM quizzes_quizschedule s
 WHERE s.id = {{schedules}}
 )
 SELECT s.id, {{users}}, m.time_factor, m.extra_attempts,
-       own.id IS NOT NULL, own.opens_at, own.due_at, own.closes_at,
-       s.last_due_at, s.last_closes_at, s.keys_delay, {key_release.COUNT_FINISHED}
+       own.id IS NOT NULL, own.opens_at, own.due_at, own.closes_at, s.end_delay,
+       (SELECT kept_parts FROM quizzes_attempt
+        WHERE user_id = m.user_id AND quiz_id = s.quiz_id AND school_class_id = s.school_class_id
+          AND kept_parts IS NOT NULL LIMIT 1)
 FROM shared s
 JOIN classes_membership m ON m.school_class_id = s.school_class_id
 LEFT JOIN quizzes_sectiondates own ON own.schedule_id = s.id AND own.section_id = m.section_id
@@ -66,11 +52,9 @@ class Placement:
     opens_at: datetime | None = None
     due_at: datetime | None = None
     closes_at: datetime | None = None
-    # the latest of the class's and all sections' dates; None if no section has its own
-    last_due_at: datetime | None = None
-    last_closes_at: datetime | None = None
-    keys_delay: timedelta | None = timedelta(0)  # these two are explained in `key_release`
-    finished: int = 0
+    # How much later than the class the last student finishes, if the results wait for that.
+    end_delay: timedelta | None = timedelta(0)
+    kept_parts: str | None = None  # as JSON; see `Attempt`
 
     def applied(self, schedule: QuizSchedule) -> QuizSchedule:
         """The schedule as it is for this student. It must not be saved."""
@@ -130,7 +114,7 @@ def fetch_placements(
     values = [parameter]
     if users is not None:
         sql, values = f"{sql} WHERE m.user_id = ANY(%s)", [*values, list(users)]
-    rows = fetch_rows(f"{sql} GROUP BY 1, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12", given=values)
+    rows = fetch_rows(f"{sql} GROUP BY 1, 3, 4, 5, 6, 7, 8, 9, 10", given=values)
     groups = ((schedule, alike, Placement(*rest)) for schedule, alike, *rest in rows)
     return {(schedule, user): shared for schedule, alike, shared in groups for user in alike}
 

@@ -8,6 +8,7 @@ reads can `use_snapshot`, in which the clock and a student's rules in a class ar
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -15,7 +16,6 @@ from copy import copy
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
-from math import inf
 from typing import Any
 
 from django.db.models import QuerySet
@@ -23,8 +23,8 @@ from django.db.models import QuerySet
 from academy.classes.access import is_somebody
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule
-from academy.quizzes.models.schedules import Aggregate, FixedKeys, Mode, When
-from academy.quizzes.schedules import key_release, late_penalty, placements
+from academy.quizzes.models.schedules import Aggregate, FixedKeys, Mode, Results
+from academy.quizzes.schedules import late_penalty, placements
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.quizzes.schedules.placements import USUAL, Placement
 from academy.web import arrivals
@@ -33,6 +33,10 @@ from lessons.access.snapshots import is_in_snapshot, read_once
 
 ALL = Decimal(1)
 NOTHING = Decimal(0)
+# Of a result. "paper" is the questions with the student's answers, and "score" the points of each.
+# "feedback" includes the reasons of regrades.
+PARTS = ("paper", "total", "score", "feedback", "key")
+SOLUTIONS = ("feedback", "key")
 # Of two values of a rule, the one that is better for the student. No limit is better than any.
 GENEROUS: dict[str, Callable[[Any, Any], Any]] = {
     "opens_at": min,
@@ -60,28 +64,21 @@ class Policy:
     # as in QuizSchedule
     kept_versions: Mapping[str, int] = field(default_factory=dict, compare=False)
     kept_slots: list[dict[str, Any]] | None = field(default=None, compare=False)
-    stand_ins: Mapping[str, str] | None = field(default=None, compare=False)
     layout: list[list[str]] = field(default_factory=list, compare=False)
     left_out: list[str] = field(default_factory=list, compare=False)
     late: tuple[late_penalty.Step, ...] = ()
     late_zone: str = ""
     curve: Curve = NO_CURVE
     reopened_until: datetime | None = None  # of one attempt, which has at least until then
-    score_when: str = When.AT_ONCE
-    feedback_when: str = When.AT_ONCE
-    key_when: str = When.AT_ONCE
+    results: str = ""  # one of `Results`; practice and homework show everything at once
     released_at: datetime | None = None
     marks_released_at: datetime | None = None  # of the total alone
     reason: str = ""  # why these rules differ from the class's
     has_section_dates: bool = False
-    # Feedback and key wait for the last section.
-    last_due_at: datetime | None = None
-    last_closes_at: datetime | None = None
+    ends_at: datetime | None = None  # for the last student, if the results wait for that
+    omitted: Collection[str] = field(default=(), compare=False)  # as in QuizSchedule
+    kept_parts: Mapping[str, int] = field(default_factory=dict, compare=False)  # as in Attempt
     fixed_keys: int = FixedKeys.NONE
-    keys_at: datetime | None = None  # when they come out, unless they are released earlier
-    has_attempts_left: bool = False  # after the first, and only where there are fixed keys
-    # less is shown than the class's own rules say, since another class is asked the same questions
-    elsewhere: bool = False
 
     def deadline(self, started_at: datetime) -> datetime | None:
         """When an attempt begun then is over: its time or the quiz's end, whichever comes first."""
@@ -128,51 +125,21 @@ class Policy:
         limits = late_penalty.cut_offs(self.due_at, self.late, self.late_zone)
         return late_penalty.end_at_closing(limits, self.closes_at)
 
-    def shows(self, what: str, at: datetime) -> bool:
-        """Whether the time has come for `what`, one of `visibility.PARTS`, in all the questions. A
-        date that is not set is never reached.
-        """
-        if what == "total":
-            if self.marks_released_at is not None and self.score_when != When.NEVER:
-                return True
-            return self.narrow(FixedKeys.NONE).shows("score", at) and not self.hides_total(at)
-        when = getattr(self, f"{what}_when")
-        if when == When.AT_ONCE and not self.waits_for_keys(what):
+    def shows(self, part: str, at: datetime) -> bool:
+        """Whether the class's rules show one of PARTS by now. Pages ask `visibility`."""
+        if not self.results or self.released_at or (part == "total" and self.marks_released_at):
             return True
-        shown_at = self.find_shown_at(what)
-        return shown_at is not None and (shown_at <= at or self.released_at is not None)
-
-    def find_shown_at(self, what: str) -> datetime | None:
-        """The date for which the "score", "feedback" or "key" waits, or an earlier release."""
-        when = getattr(self, f"{what}_when")
-        if when == When.NEVER:
-            return None
-        bound = {When.DUE: self.due_at, When.CLOSED: self.closes_at}.get(when)
-        last = {When.DUE: self.last_due_at, When.CLOSED: self.last_closes_at}.get(when)
-        if self.waits_for_keys(what) and when != When.RELEASED:
-            own = bound if what == "score" else None
-            bound = self.keys_at and max(self.keys_at, own or self.keys_at)
-        elif bound and last and what != "score":
-            bound = max(bound, last)
-        return min(filter(None, (bound, self.released_at)), default=None)
+        if self.results == Results.AT_ONCE and part not in SOLUTIONS:
+            return True
+        if self.results != Results.RELEASE and self.ends_at and self.ends_at <= at:
+            return True
+        return self.kept_parts.get(part, -1) >= self.fixed_keys
 
     @property
-    def has_quick_keys(self) -> bool:
-        return self.fixed_keys == FixedKeys.QUICK
-
-    def waits_for_keys(self, what: str) -> bool:
-        return what in key_release.WAITING_PARTS[self.fixed_keys]
-
-    def hides_total(self, at: datetime) -> bool:
-        return self.has_attempts_left and self.released_at is None and self.goes_on(at)
-
-    def narrow(self, fixed_keys: int) -> Policy:
-        """The rules for those of the questions whose keys are at most this fixed."""
-        return replace(self, fixed_keys=fixed_keys) if fixed_keys < self.fixed_keys else self
-
-    @property
-    def withholds_for_good(self) -> bool:
-        return When.NEVER in (self.score_when, self.feedback_when, self.key_when)
+    def solutions_at(self) -> datetime | None:
+        """None until that is known."""
+        by_date = None if self.results == Results.RELEASE else self.ends_at
+        return min(filter(None, (by_date, self.released_at)), default=None)
 
 
 PRACTICE = Policy()
@@ -207,11 +174,9 @@ def of_schedule(
 ) -> Policy:
     """For the rules of a student, ask `for_user`, `of_students` or `of_quizzes`."""
     placed = placement.applied(schedule)
-    # A student who must finish before the class waits for it, as an earlier section does.
-    usual = {name: getattr(schedule, name) for name in (override.stricter if override else ())}
     limit_s = time_limit(schedule, placed, override)
     due_at, closes_at = find_end_dates(schedule, placed, override, limit_s)
-    attempts_max, delay = chosen("attempts_max", placed, override), placement.keys_delay
+    delay = placement.end_delay
     return Policy(
         mode=schedule.mode,
         opens_at=chosen("opens_at", placed, override),
@@ -219,30 +184,28 @@ def of_schedule(
         closes_at=closes_at,
         time_limit_s=limit_s,
         grace_s=schedule.grace_s,
-        attempts_max=attempts_max,
+        attempts_max=None if schedule.is_homework else chosen("attempts_max", placed, override),
         aggregate=schedule.aggregate,
         shuffle=schedule.shuffle,
         shuffle_choices=schedule.shuffle_choices,
         kept_versions=schedule.kept_versions,
         kept_slots=schedule.kept_slots,
-        stand_ins=schedule.stand_ins,
         layout=schedule.layout,
         left_out=schedule.left_out,
         late=tuple((Decimal(str(n)), Decimal(str(percent)) / 100) for n, percent in schedule.late),
         late_zone=schedule.late_zone,
         curve=read_curve(schedule),
-        score_when=schedule.get_when("score"),
-        feedback_when=schedule.get_when("feedback"),
-        key_when=schedule.get_when("key"),
+        results="" if schedule.is_homework else schedule.timing,
         released_at=schedule.released_at,
         marks_released_at=schedule.marks_released_at,
         reason=f"{placement.reason(schedule)} {override.reason if override else ''}".strip(),
         has_section_dates=placement.has_dates,
-        last_due_at=placement.last_due_at or usual.get("due_at"),
-        last_closes_at=placement.last_closes_at or usual.get("closes_at"),
+        ends_at=None
+        if delay is None
+        else postpone(schedule.closes_at, schedule.grace_s + delay.total_seconds()),
+        omitted=schedule.omitted,
+        kept_parts=json.loads(placement.kept_parts or "{}"),
         fixed_keys=schedule.fixed_keys,
-        keys_at=None if delay is None else postpone(schedule.closes_at, delay.total_seconds()),
-        has_attempts_left=0 < placement.finished < (attempts_max or inf),
     )
 
 
@@ -255,12 +218,12 @@ def find_end_dates(
     """A student's due and closing times. Extra time moves those of the class or the section. It
     does not move a date that an instructor has chosen for this student.
     """
-    if schedule.extends_dates and limit_s and schedule.time_limit_s:
+    if limit_s and schedule.time_limit_s:
         placed, extra_s = copy(placed), max(0, limit_s - schedule.time_limit_s)
         placed.due_at = postpone(placed.due_at, extra_s)
         placed.closes_at = postpone(placed.closes_at, extra_s)
     due_at, closes_at = chosen("due_at", placed, override), chosen("closes_at", placed, override)
-    if schedule.extends_dates and override and not override.due_at and due_at and closes_at:
+    if override and not override.due_at and due_at and closes_at:
         is_due_at_closing = placed.due_at == placed.closes_at
         due_at = closes_at if is_due_at_closing else min(due_at, closes_at)
     return due_at, closes_at
@@ -321,12 +284,12 @@ def _list_overrides(user: int) -> QuerySet[PolicyOverride]:
 
 
 def of_whole_class(schedules: Collection[QuizSchedule]) -> dict[int, Policy]:
-    """By schedule, the rules without anybody's own, but with the moment of the fixed keys."""
-    fixed = [one for one in schedules if one.fixed_keys]
-    placed = placements.of(fixed) if fixed else {}
-    delays = {pk: placement.keys_delay for (pk, _), placement in placed.items()}
+    """By schedule, the rules without anybody's own, but with the last student's end."""
+    dated = [one for one in schedules if one.results != Results.RELEASE and not one.is_homework]
+    placed = placements.of(dated) if dated else {}
+    delays = {pk: placement.end_delay for (pk, _), placement in placed.items()}
     return {
-        one.pk: of_schedule(one, None, Placement(keys_delay=delays.get(one.pk, USUAL.keys_delay)))
+        one.pk: of_schedule(one, None, Placement(end_delay=delays.get(one.pk, USUAL.end_delay)))
         for one in schedules
     }
 
@@ -357,7 +320,7 @@ def of_students(
 
 def list_schedules(user: Any) -> list[QuizSchedule]:
     """The graded work of the open classes in which the user is a student."""
-    return _list_own_schedules(user.pk) if is_somebody(user) else []
+    return list_own_schedules(user.pk) if is_somebody(user) else []
 
 
 def select_schedules(user: Any) -> QuerySet[QuizSchedule]:
@@ -368,7 +331,7 @@ def select_schedules(user: Any) -> QuerySet[QuizSchedule]:
     return rows.filter(ungraded_at=None).select_related("quiz")
 
 
-_list_own_schedules = compile_once(select_schedules)
+list_own_schedules = compile_once(select_schedules)
 
 
 def schedule_of(attempt: Attempt) -> QuizSchedule | None:
@@ -416,7 +379,6 @@ def within(
     return replace(
         rules,
         closes_at=min(rules.closes_at or archived_at, archived_at),
-        last_closes_at=rules.last_closes_at and min(rules.last_closes_at, archived_at),
-        keys_at=min(rules.keys_at or archived_at, archived_at),
+        ends_at=min(rules.ends_at or archived_at, archived_at),
         reopened_until=reopened_until and min(reopened_until, archived_at),
     )

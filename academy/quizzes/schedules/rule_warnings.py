@@ -11,9 +11,9 @@ from django.db.models import Q
 
 from academy.classes import matching, names
 from academy.classes.models import Role, SchoolClass
-from academy.quizzes.models import OVER, Attempt, PolicyOverride, QuizSchedule
-from academy.quizzes.models.schedules import When
-from academy.quizzes.schedules import embargoes
+from academy.quizzes.models import PolicyOverride, QuizSchedule
+from academy.quizzes.models.schedules import Results
+from academy.quizzes.schedules import closing
 from academy.tables.notes import listed
 from lessons.content import course_files
 from lessons.item_bank import twins
@@ -21,83 +21,66 @@ from lessons.models import Question, Quiz
 from lessons.questions.registry import FORMULAS
 
 PATTERN_MIN = 4  # questions whose right choice has the same place, before students would notice
-WORDS = {
-    "score": "The mark is",
-    "feedback": "The feedback is",
-    "key": "The right answers are",
-}
 
 
 def of(schedule: QuizSchedule, at: datetime) -> list[str]:
     """In sentences; none where nothing is to be said."""
     if schedule.ungraded_at is not None:
         return []
-    found = (one(schedule, at) for one in (DATE_CHECKS if schedule.quiz.task else CHECKS))
+    found = (one(schedule, at) for one in (DATE_CHECKS if schedule.is_homework else CHECKS))
     return [text for text in found if text]
 
 
 def find_twins(schedule: QuizSchedule, at: datetime) -> str:
-    """Warns of public copies of its questions for as long as the embargo lasts."""
+    """Warns of public copies of its private questions until it has closed for everybody."""
     found = describe_twins(schedule.quiz, schedule.school_class)
-    return found if found and schedule in embargoes.schedules(at) else ""
+    own = QuizSchedule.objects.filter(pk=schedule.pk)
+    return found if found and closing.select_open(own, at).exists() else ""
 
 
 def describe_twins(quiz: Quiz, school_class: SchoolClass) -> str:
     """Looks in the public lessons and in those of the class's instructors, but not in others'."""
     instructors = school_class.memberships.agreed().filter(role=Role.INSTRUCTOR).values("user")
-    found = twins.find_open_twins(quiz.uids, twins.PUBLIC | Q(held_by__in=instructors))
+    private = Question.objects.filter(uid__in=quiz.uids, is_private=True)
+    uids = set(private.values_list("uid", flat=True))
+    found = twins.find_open_twins(uids, twins.PUBLIC | Q(held_by__in=instructors))
     pairs = [f"{uid} as {twin.uid} in “{place.label}”" for uid, twin, place in found]
     if not pairs:
         return ""
     return (
         f"Readers can practise copies of its questions and see the right answers: {listed(pairs)}. "
-        "The embargo does not cover a copy, so change one of the two questions."
+        "Change one of the two questions."
     )
 
 
-def asked_elsewhere(schedule: QuizSchedule, at: datetime) -> str:
-    """Another class has an embargo on the same questions, and the stricter one wins."""
-    embargo = embargoes.elsewhere(schedule, at)
-    if embargo is None:
-        return ""
-    end = f"until {embargo.end}" if embargo.until else "until that is over"
-    return (
-        "Another class takes the same questions for marks. Practice stays closed "
-        f"{end}. Unless that class is of a later term, your students see the right "
-        "answers no earlier than the students there."
-    )
+def list_asked_elsewhere(schedule: QuizSchedule, at: datetime) -> list[str]:
+    """The ids of its private questions that another class is still to be asked."""
+    private = Question.objects.filter(uid__in=[*schedule.uids, *schedule.former], is_private=True)
+    if not (uids := set(private.values_list("uid", flat=True))):
+        return []
+    others = QuizSchedule.objects.filter(
+        is_homework=False,
+        ungraded_at=None,
+        school_class__archived_at=None,
+        school_class__is_sample=False,
+    ).exclude(school_class=schedule.school_class_id)
+    coming = closing.select_open(others, at).select_related("quiz")
+    return sorted(uids & {uid for one in coming for uid in one.uids.difference(one.left_out)})
 
 
-def hides_feedback(schedule: QuizSchedule, at: datetime) -> str:
-    """Students who took the quiz in other classes lose their feedback while it is under embargo."""
-    if schedule not in embargoes.schedules(at):
-        return ""
-    taken = Attempt.objects.filter(quiz=schedule.quiz_id, state__in=OVER).exclude(school_class=None)
-    current = taken.filter(school_class__archived_at=None).select_related("school_class")
-    others = current.exclude(school_class=schedule.school_class_id)
-    newest = others.order_by("school_class_id", "-started_at").distinct("school_class_id")
-    hidden = sum(not embargoes.is_of_later_term(schedule, one, at) for one in newest)
-    if not hidden:
+def shown_too_early(schedule: QuizSchedule, at: datetime) -> str:
+    if schedule.results == Results.RELEASE or not list_asked_elsewhere(schedule, at):
         return ""
     return (
-        f"Students of {hidden} other class{'es' * (hidden > 1)} have taken this quiz, and may not "
-        "see their feedback until it closes here. If it is meant for a later term, set the date "
-        "on which it opens."
+        "Another class is still to be asked some of its private questions. Only a release can "
+        "leave their solutions out, and these results are shown without one."
     )
-
-
-def waits_for_nothing(schedule: QuizSchedule, at: datetime) -> str:
-    waiting = [words for what, words in WORDS.items() if schedule.get_when(what) == When.DUE]
-    if schedule.released_at or schedule.due_at or not waiting:
-        return ""
-    found = [f"{words} shown after the due date, and this date is not set." for words in waiting]
-    return " ".join([*found, "Set this date, or release by hand when it is time."])
 
 
 def due_without_effect(schedule: QuizSchedule, at: datetime) -> str:
     if schedule.due_at is None:
         return ""
-    noun = schedule.quiz.noun
+    noun = schedule.noun
     if schedule.late and schedule.closes_at is not None and schedule.closes_at <= schedule.due_at:
         return (
             f"The {noun} closes when it is due, so no work is late and nothing is ever taken off."
@@ -111,7 +94,7 @@ def less_time_than_said(schedule: QuizSchedule, at: datetime) -> str:
     opens, closes, limit = schedule.opens_at, schedule.closes_at, schedule.time_limit_s
     if opens and closes and limit and closes - opens < timedelta(seconds=limit):
         return (
-            f"The time limit is longer than the {schedule.quiz.noun} is open, "
+            f"The time limit is longer than the {schedule.noun} is open, "
             "so nobody can use all of it."
         )
     return ""
@@ -163,7 +146,7 @@ def key_in_one_place(schedule: QuizSchedule, at: datetime) -> str:
     )
 
 
-# These also apply to a lab, an exercise or a brief, which has no answers to give away.
+# These also apply to homework, which has no answers to give away.
 DATE_CHECKS: tuple[Callable[[QuizSchedule, datetime], str], ...] = (
     due_without_effect,
     less_time_than_said,
@@ -171,8 +154,7 @@ DATE_CHECKS: tuple[Callable[[QuizSchedule, datetime], str], ...] = (
 )
 CHECKS = (
     find_twins,
-    asked_elsewhere,
+    shown_too_early,
     key_in_one_place,
-    waits_for_nothing,
     *DATE_CHECKS,
 )

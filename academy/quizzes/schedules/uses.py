@@ -17,9 +17,7 @@ from academy.classes.time_zones import format_moment
 from academy.formats.plurals import counted
 from academy.quizzes.models import OVER, Attempt, AttemptItem, QuizSchedule, State
 from academy.quizzes.schedules import kept_questions, policy
-from lessons.item_bank import question_store
 from lessons.item_bank.quiz_changes import Change
-from lessons.item_bank.substitution import substitute
 from lessons.models import Quiz
 
 
@@ -30,7 +28,7 @@ def of(quiz: Quiz, asker: Any = None, change: Change | None = None) -> list[str]
     rows = quiz.schedules.filter(
         school_class__archived_at=None, school_class__is_sample=False
     ).select_related("school_class")
-    return [f"{predict_effect(one, change)} {told(one, asker)}".lstrip() for one in rows]
+    return [f"{predict_effect(one, change, asker)} {told(one, asker)}".lstrip() for one in rows]
 
 
 def count_answerers(uids: list[str]) -> dict[str, int]:
@@ -41,25 +39,15 @@ def count_answerers(uids: list[str]) -> dict[str, int]:
     return dict(real.values_list(uid).annotate(people=Count("attempt__user", distinct=True)))
 
 
-def predict_effect(schedule: QuizSchedule, change: Change | None) -> str:
+def predict_effect(schedule: QuizSchedule, change: Change | None, editor: Any) -> str:
     """By the rules that `kept_questions` applies when the change is published."""
     if change is None or change.slots is None:
         return ""
-    before, after = (
-        substitute(kept_questions.list_slots(quiz, schedule.kept_slots), schedule.stand_ins)
-        for quiz in (schedule.quiz, Quiz(slots=change.slots))
-    )
-    asked = Quiz(slots=after).uids
-    new = {one.question.uid: one for one in change.versions if one.question.uid in asked}
-    old = question_store.load_versions(new, schedule.kept_versions)
-    kept = [uid for uid in new if kept_questions.keeps_version(schedule, old[uid], new[uid])]
-    if before == after and len(kept) == len(new):
-        return "This class keeps the quiz as it is, also in new attempts."
-    exception = f", but keep the earlier version of {', '.join(kept)}" if kept else ""
-    return (
-        f"New attempts get the changes{exception}. Attempts that have begun keep their questions "
-        "and marks."
-    )
+    if schedule.is_homework:
+        return "The homework gets the changes, which lower no mark."
+    if not kept_questions.follows_editor(schedule, editor):
+        return "This class keeps its exam as it is, and its instructors are offered the changes."
+    return "New attempts get the changes. Attempts that have begun keep their questions and marks."
 
 
 def told(schedule: QuizSchedule, asker: Any) -> str:

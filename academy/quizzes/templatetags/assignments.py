@@ -1,14 +1,34 @@
+from collections.abc import Iterable
 from typing import Any
 
 from django import template
 
+from academy.quizzes.homework.copies import Copy
+from academy.quizzes.models import Attempt
 from academy.quizzes.pages import assignments
+from academy.quizzes.pages.presentation import Row
+from academy.quizzes.schedules.visibility import list_open_homework
 from lessons.content.route_lines import Kind, Line
+from lessons.item_bank.task_quizzes import name_quiz
 
 register = template.Library()
 
 
 @register.inclusion_tag("quizzes/parts/assignment_note.html", takes_context=True)
-def assignment_note(context: Any, kind: Kind, slug: str) -> dict[str, Any]:
-    """Tells a student whose class grades this task that work on this page earns no mark."""
-    return {"offers": assignments.list_offers(context.request, Line(kind, slug))[:1]}
+def assignment_note(context: Any, kind: Kind, slug: str, is_coming: bool = False) -> dict[str, Any]:
+    """Tells a student what their work on this page earns. `is_coming`: a mark may be on its way."""
+    request = context.get("request")
+    offers = assignments.list_offers(request, name_quiz(Line(kind, slug))) if request else []
+    return {"offers": offers, "is_coming": is_coming}
+
+
+@register.simple_tag
+def find_homework(attempt: Attempt) -> Copy | None:
+    """What a practice attempt's student has earned so far, if its quiz is their open homework."""
+    own = list_open_homework(attempt.user, attempt.quiz.name)
+    return Copy(own[0], attempt.user_id) if own else None
+
+
+@register.filter
+def has_essay(rows: Iterable[Row]) -> bool:
+    return any(row.kind.by_hand for row in rows)

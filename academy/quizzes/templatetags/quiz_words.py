@@ -7,19 +7,12 @@ from typing import Any
 from django import template
 from django.utils.html import format_html_join
 
-from academy.quizzes.models.schedules import Aggregate, When
-from academy.quizzes.pages.presentation import SHOWN
-from academy.quizzes.schedules.policy import Policy
+from academy.quizzes.models.schedules import Aggregate
 from labs import clock
 from lessons.concepts import own_concepts
 from lessons.content import concepts
 
 register = template.Library()
-NAMES = {
-    "score": "your mark",
-    "feedback": "the feedback",
-    "key": "the right answers",
-}
 
 
 @register.filter
@@ -59,38 +52,6 @@ def marks(value: Any) -> str:
 @register.filter
 def aggregate(value: str) -> str:
     return Aggregate(value).label
-
-
-@register.filter
-def when(value: str) -> str:
-    """After "it is": shown after the quiz closes, or not shown."""
-    return "not shown" if value == When.NEVER else f"shown {When(value).label}"
-
-
-@register.filter
-def releases(rules: Policy) -> str:
-    """What is seen when, the same moments together."""
-    groups: dict[str, list[str]] = {}
-    for what in SHOWN:
-        groups.setdefault(name_moment(rules, what), []).append(NAMES[what])
-    return "; ".join(f"{' and '.join(names)} {when}" for when, names in groups.items())
-
-
-@register.filter
-def name_moment(rules: Policy, what: str) -> str:
-    when = When(getattr(rules, f"{what}_when"))
-    has_retries = rules.has_quick_keys and rules.attempts_max != 1
-    if what == "score" and when == When.AT_ONCE and has_retries and not rules.released_at:
-        closing = "after the quiz closes" if rules.closes_at else When.RELEASED.label
-        return f"after the last attempt, or {closing}" if rules.attempts_max else closing
-    return str(when.label)
-
-
-@register.filter
-def holds_keys(rules: Policy) -> bool:
-    """Whether there are fixed keys that have yet to come out by themselves."""
-    is_dated = rules.key_when not in (When.NEVER, When.RELEASED)
-    return bool(rules.fixed_keys) and is_dated and not rules.shows("key", clock.now())
 
 
 @register.filter

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from academy.studio import board, briefs
+from academy.studio import board
 from academy.studio.chapters.changes import list_changes
 from academy.studio.chapters.risks import list_risks
 from academy.studio.chapters.shops import Chapter, Shop, read_shop
@@ -18,23 +18,16 @@ WIRING = ("Connect ", "Remove the wire ")
 
 
 def describe_document(user: Any) -> dict[str, Any]:
-    """The document is an export, so it leaves out the designs that the student must not share."""
     shop = read_shop(user)
-    embargoed = [
-        chapter
-        for chapter in shop.passed
-        if chapter.is_withheld and briefs.why_private(user, chapter.brief.slug)
-    ]
     sections = [
         describe_section(shop, chapter, chapter.passed)
         for chapter in shop.chapters
-        if chapter.passed and chapter not in embargoed
+        if chapter.passed
     ]
     return {
         "shop": shop,
         "author": "" if not sections else user.get_full_name(),
         "sections": sections,
-        "embargoed": embargoed,
         "demands": list_demands(sections[-1]["chapter"].brief) if sections else [],
         "risks": list_risks(shop, sections[-1]["chapter"]) if sections else [],
         "budget_max": max((one["verdict"]["budget_dollars"] for one in sections), default=1),
@@ -45,7 +38,7 @@ def describe_section(shop: Shop, chapter: Chapter, passed: FirstPass) -> dict[st
     design = read_design(passed.drawing)
     return describe_design(chapter, passed) | {
         "changes": summarise(list_changes(shop.find_origin(chapter, design), design)),
-        "alternative": "" if chapter.is_withheld else describe_alternative(chapter, design),
+        "alternative": describe_alternative(chapter, design),
     }
 
 

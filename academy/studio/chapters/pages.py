@@ -21,6 +21,7 @@ from academy.studio.workspaces import Workspace
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import plain, read_design
 from labs.studio.ladder import Open, list_open
+from labs.studio.shop import make_start
 
 TEMPLATE = "studio/chapters/chapter.html"
 WORKBENCH = "workbench"  # in the query of a chapter's design: show it in the studio's own page
@@ -82,7 +83,7 @@ def show_design(request: HttpRequest, workspace: Workspace, page: dict[str, Any]
     """`page` is the context of the studio's own page."""
     shop, chapter = read_chapter(request, workspace.design.slug)
     brief, previous = workspace.task.brief, shop.find_previous(chapter)
-    own, ours = shop.find_own_start(chapter), shop.find_our_start(chapter)
+    own, ours = shop.find_own_start(chapter), make_start(chapter.brief)
     earlier = list_open(previous.brief) if previous else None
     if earlier:  # a provider is delivered, so the student has none to add
         earlier = Open((*earlier.parts, "provider"), (*earlier.settings, "provider.provider"))
@@ -94,14 +95,15 @@ def show_design(request: HttpRequest, workspace: Workspace, page: dict[str, Any]
     more = {
         "brief": brief,
         "board": shown,
+        "hints": brief.chapter.hints[:-1],  # the last one names the moves, and is asked for
         "novelties": list_novelties(brief) if previous else [],
         "further_trouble": list_further_trouble(brief, previous.brief) if previous else [],
-        "starts": {"own": own and plain(own), "ours": ours and plain(ours), "passed": passed},
+        "starts": {"own": own and plain(own), "ours": plain(ours), "passed": passed},
         "has_own_start": own is not None,
         "began_as_ours": own and not chapter.passed and shop.find_origin(chapter, design) != own,
         # The judge has tried the design as it arrived, but the student should think first.
         "is_unasked": not (workspace.design.item or workspace.revision or chapter.passed),
         "is_untouched": is_untouched,
-        "head_start": list_changes(ours, own) if is_untouched and own and ours else [],
+        "head_start": list_changes(ours, own) if is_untouched and own else [],
     }
     return render(request, TEMPLATE, page | describe_place(shop, chapter) | more)

@@ -8,32 +8,19 @@ from typing import Any
 
 from django.urls import reverse
 
-from academy.studio.briefs import list_withheld
 from academy.studio.chapters.changes import list_changes
 from academy.studio.models import Decision, FirstPass
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import Design, plain, read_design
-from labs.studio.shop import carry, list_chapters, make_bare_start, make_start
+from labs.studio.shop import carry, list_chapters, make_start
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Chapter:
-    """`is_withheld`: our design of it must not be shown. That design also answers every earlier
-    chapter, so it is withheld while this chapter or an earlier one `is_graded`.
-    """
-
     number: int  # from 1
     brief: Brief
     passed: FirstPass | None
     decision: Decision | None
-    is_graded: bool
-    is_withheld: bool
-
-    @property
-    def hints(self) -> tuple[str, ...]:
-        """The last one names the moves."""
-        hints = self.brief.chapter.hints if self.brief.chapter else ()
-        return hints[:-1] if self.is_graded else hints
 
     @property
     def url(self) -> str:
@@ -73,25 +60,15 @@ class Shop:
             return None
         return carry(read_design(previous.passed.drawing), chapter.brief)
 
-    def find_our_start(self, chapter: Chapter) -> Design | None:
-        """Our design of the previous chapter as it arrives, unless that is withheld."""
-        previous = self.find_previous(chapter)
-        return None if previous and previous.is_withheld else make_start(chapter.brief)
-
     def find_start(self, chapter: Chapter) -> Design:
-        """The student's own design or else ours. If there is neither, it is the latest design
-        that they may have, carried through the chapters since.
-        """
-        if start := self.find_own_start(chapter) or self.find_our_start(chapter):
-            return start
-        earlier = self.find_start(self.chapters[chapter.number - 2])
-        return carry(earlier, chapter.brief) or make_bare_start(chapter.brief)
+        """The student's own design, or else ours of the previous chapter, as it arrives."""
+        return self.find_own_start(chapter) or make_start(chapter.brief)
 
     def find_origin(self, chapter: Chapter, design: Design) -> Design:
         """The start from which this design was most likely made. A student may have begun the
         chapter before passing the previous one, or may have taken our design over.
         """
-        starts = filter(None, (self.find_start(chapter), self.find_our_start(chapter)))
+        starts = (self.find_start(chapter), make_start(chapter.brief))
         return min(starts, key=lambda start: len(list_changes(start, design)))
 
     def find_first_drawing(self, chapter: Chapter) -> dict[str, Any]:
@@ -104,13 +81,10 @@ def read_shop(user: Any) -> Shop:
     own = {"user": user.pk, "slug__in": slugs}
     passes = index_by_slug(FirstPass.objects.filter(**own))
     decisions = index_by_slug(Decision.objects.filter(**own).order_by("saved_at"))
-    return make_shop(passes, decisions, list_withheld(user, slugs))
+    return make_shop(passes, decisions)
 
 
-def make_shop(
-    passes: dict[str, FirstPass], decisions: dict[str, Decision], graded: set[str]
-) -> Shop:
-    briefs = list_chapters()
+def make_shop(passes: dict[str, FirstPass], decisions: dict[str, Decision]) -> Shop:
     return Shop(
         tuple(
             Chapter(
@@ -118,10 +92,8 @@ def make_shop(
                 brief=brief,
                 passed=passes.get(brief.slug),
                 decision=decisions.get(brief.slug),
-                is_graded=brief.slug in graded,
-                is_withheld=any(one.slug in graded for one in briefs[:number]),
             )
-            for number, brief in enumerate(briefs, start=1)
+            for number, brief in enumerate(list_chapters(), start=1)
         )
     )
 

@@ -54,8 +54,6 @@ def describe_designs(chapter: Chapter, own: dict[str, Any]) -> dict[str, Any]:
     def draw(name: str, drawing: dict[str, Any]) -> dict[str, Any]:
         return board.calm(board.picture(name, drawing, chapter.brief))
 
-    if chapter.is_withheld:
-        return {"own_board": draw("Your design", own)}
     solution = read_solution(chapter.brief.slug)
     return {
         "own_board": draw("Your design", own),

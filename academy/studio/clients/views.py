@@ -18,6 +18,7 @@ from academy.studio.clients import commissions, pages
 from academy.studio.models import Commission
 from academy.studio.workspaces import Workspace, in_workspace
 from labs.studio.dealt.pools import PRACTICE_SLUG, PRACTICE_TITLE
+from lessons.item_bank.task_quizzes import DEALT
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -29,7 +30,7 @@ def opening(request: HttpRequest) -> HttpResponse:
             commissions.deal_commission(ensure_user(request), is_easy="easy" in request.POST)
         except Refused as refused:
             messages.error(request, str(refused))
-    elif graded := assignments.divert(request, "brief", PRACTICE_SLUG):
+    elif graded := assignments.divert(request, DEALT):
         return graded
     if newest := commissions.list_commissions(request.user).first():
         return redirect(newest.design)

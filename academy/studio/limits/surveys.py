@@ -70,9 +70,9 @@ def read_survey(judgement: Judgement) -> Survey:
 
 
 def find_latest(user: Any, drawing: dict[str, Any]) -> Survey | None:
-    """None while its chapter is under embargo."""
+    """None while its chapter is in the student's exam."""
     found = select_finished(user).filter(drawing=drawing).first()
-    if found is None or briefs.why_embargoed(user, found.brief["slug"]):
+    if found is None or briefs.why_limited(user, found.brief["slug"]):
         return None
     return read_survey(found)
 

@@ -43,7 +43,7 @@ def after_pass(view: View) -> View:
                 request, "You can find the limits of your shop once it has passed this chapter."
             )
             return redirect(chapter.url)
-        if why := briefs.why_embargoed(request.user, slug):
+        if why := briefs.why_limited(request.user, slug):
             messages.info(request, f"{why} You can find its limits when that is over.")
             return redirect("studio:shop")
         return view(request, shop, chapter, **names)
@@ -75,7 +75,7 @@ def limits(request: HttpRequest, shop: Shop, chapter: Chapter) -> HttpResponse:
         "is_current": latest and latest.judgement.drawing == drawing,
         "load_max": LOADS[-1],
     }
-    if latest and not chapter.is_withheld:
+    if latest:
         page |= compare_with_landmarks(latest)
     return render(request, "studio/limits/limits.html", describe_place(shop, chapter) | page)
 

@@ -75,8 +75,8 @@ function showHint() {
   board.guide();
   next.focus();
   byId("hint").hidden = later.length === 0;
-  const namesMoves = later.length === 1 && "namesMoves" in byId("hints").dataset;
-  setText(byId("hint"), namesMoves ? "Show me the moves" : "Give me another hint");
+  setText(byId("hint"), "Give me another hint");
+  if (later.length === 0) byId("ask-moves")?.removeAttribute("hidden");
 }
 
 function showVerdict() {
@@ -124,6 +124,9 @@ board.addEventListener("design-edited", () => {
   byId("head-start")?.remove();
 });
 byId("hint")?.addEventListener("click", showHint);
+byId("ask-moves")?.addEventListener("htmx:afterRequest", (event) => {
+  byId("ask-moves").hidden = /** @type {CustomEvent} */ (event).detail.successful === true;
+});
 byId("ask-judge").addEventListener("htmx:beforeRequest", () => {
   showVerdict();
   awaited = judgement;

@@ -24,7 +24,7 @@ from lessons.routes.files import list_routes
 
 ROUTE, SECTIONS = "whole-module", ("Monday", "Tuesday", "Thursday")
 QUIZZES = 13
-EXERCISE, BRIEF, INCIDENT = "broadcast", "shop-1", "first-night"  # which are graded
+EXERCISE, BRIEF, INCIDENT = "broadcast", "shop-1", "first-night"  # which are homework
 EXAM = "Second exam"  # whose results are not released yet
 MARKED_BY_HAND = ("Participation", "Project")
 
@@ -42,7 +42,7 @@ def open_class() -> Term:
     weeks = editing.start(school_class, list_routes()[ROUTE], first_day, plan.WEEKS).weeks
     tasks = [f"exercise:{EXERCISE}", f"brief:{BRIEF}", f"incident:{INCIDENT}"]
     with Clock(weeks[0].starts_at - timedelta(days=1)).instead():
-        editing.set_status(school_class, [*choose_quizzes(weeks), *tasks], "graded")
+        editing.set_status(school_class, [*choose_quizzes(weeks), *tasks], "homework")
         midterm.set_midterm(school_class, weeks[plan.WEEKS_PAST - 1])
         set_exam(school_class, weeks[-1])
     school_class.quiz_schedules.update(created_at=weeks[0].starts_at)

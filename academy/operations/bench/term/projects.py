@@ -2,8 +2,6 @@
 
 import sys
 import time
-import uuid
-from datetime import timedelta
 
 import msgspec
 from django.db import transaction
@@ -11,19 +9,19 @@ from django.db import transaction
 from academy.accounts.models import User
 from academy.calendars.models import Feed
 from academy.classes import codes
-from academy.exercises import tokens, versions
+from academy.exercises import tokens
 from academy.exercises.models import Submission, Version
-from academy.insight.simulation.students import Clock
 from academy.jobs.models import Job
+from academy.judging.requests import enqueue
 from academy.learning.models import SharedReport, make_key
 from academy.learning.paths import Path
 from academy.learning.sharing import showcases
 from academy.oncall import shifts
 from academy.oncall.models import Shift
-from academy.operations.bench.term.opening import BRIEF, EXERCISE, INCIDENT
+from academy.operations.bench.term.opening import EXERCISE, INCIDENT
 from academy.planning.terms import Term
-from academy.quizzes.attempts import lifecycle
-from academy.quizzes.models import Attempt, QuizSchedule, State
+from academy.quizzes.homework import jobs as homework
+from academy.quizzes.models import Attempt, State
 from academy.studio import judgements
 from academy.studio.models import Decision, Design, Exhibit, FirstPass, Judgement
 from labs.catalog.studio.design import plain
@@ -44,38 +42,25 @@ JUDGED_S_MAX = 600
 
 
 def do_projects(term: Term, user: User) -> None:
-    tasks = term.school_class.quiz_schedules.exclude(quiz__task="")
-    if not jail.availability():  # nobody could judge the code
-        tasks = tasks.exclude(quiz__name=f"exercise_{EXERCISE}")
-    for schedule in tasks:
-        hand_in_task(schedule, user)
+    solve_tasks(user)
     shifts.start(user, OPEN_INCIDENT)
     build_shop(user)
     write_code(term, user)
     play_labs(term, user)
     wait_for_judges(user)
-    repeat_as_practice(user)
+    count_homework(term, user)
     share_work(user)
 
 
 @transaction.atomic
-def hand_in_task(schedule: QuizSchedule, user: User) -> None:
-    assert schedule.due_at
-    with Clock(schedule.due_at - timedelta(hours=5)).instead():
-        attempt = lifecycle.begin(user, schedule.quiz, schedule.school_class)
-        item = attempt.items.earliest("slot")
-        if "incident" in item.dealt:
-            shift = shifts.start(user, INCIDENT, attempt)
-            shifts.save(shift, "actions", plain([Action(what="wait")]))
-            shifts.save(shift, "post_mortem", plain(write_reference(shift.variant)))
-        elif "studio_brief" in item.dealt:
-            design = plain(read_solution(BRIEF).design)
-            sent = lifecycle.Sent(answer=design, base_rev=item.draft_rev)
-            lifecycle.save(attempt.pk, user, item.slot, sent)
-        else:
-            sent = versions.as_answer(item, registry.find(EXERCISE).reference.text)
-            lifecycle.save(attempt.pk, user, item.slot, sent)
-        lifecycle.submit(attempt.pk, user, attempt.submit_key, {})
+def solve_tasks(user: User) -> None:
+    shift = shifts.start(user, INCIDENT)
+    shifts.save(shift, "actions", plain([Action(what="wait")]))
+    shifts.save(shift, "post_mortem", plain(write_reference(shift.variant)))
+    shifts.ask_judge(shift)
+    if jail.availability():  # or nobody could judge the code
+        source = registry.find(EXERCISE).reference.text
+        enqueue(Submission(user=user, slug=EXERCISE, kind=Submission.Kind.TESTS, source=source))
 
 
 def build_shop(user: User) -> None:
@@ -138,15 +123,14 @@ def wait_for_judges(user: User) -> None:
     sys.exit(f"The term's tasks were not judged within {JUDGED_S_MAX} s.")
 
 
-def repeat_as_practice(user: User) -> None:
-    """Stores the graded night and code once more outside their attempts, with the same verdicts."""
-    for shift in Shift.objects.filter(user=user).exclude(attempt=None):
-        shift.pk, shift.attempt = uuid.uuid4(), None
-        shift.save()
-    for submission in Submission.objects.filter(user=user):
-        submission.pk, submission.item, submission.version = uuid.uuid4(), None, None
-        submission.kind = Submission.Kind.TESTS
-        submission.save()
+def count_homework(term: Term, user: User) -> None:
+    """Dates the passes to the first week, so that they were on time."""
+    at = term.weeks[0].starts_at
+    Shift.objects.filter(user=user, slug=INCIDENT).update(asked_at=at)
+    Submission.objects.filter(user=user).update(created_at=at)
+    FirstPass.objects.filter(user=user).update(passed_at=at)
+    for schedule in term.school_class.quiz_schedules.exclude(quiz__task=""):
+        homework.collect(schedule, user.pk)
 
 
 def share_work(user: User) -> None:
