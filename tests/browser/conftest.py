@@ -4,6 +4,7 @@ import sys
 
 import pytest
 from django.contrib.auth.models import Group
+from django.utils import timezone
 
 from academy.accounts.models import User
 from academy.classes import members
@@ -22,14 +23,14 @@ pytest.register_assert_rewrite("tests.browser.axe", "tests.browser.first_term")
 
 @pytest.fixture
 def scheduled(live_site):
-    """A class of ines with alice in it and the small quiz set."""
+    """A class of ines with alice in it. The small quiz is its exam, whose results are released."""
     revisions.take_file(LESSON + QUIZ)
     alice = User.objects.create_user("alice")
     ines = User.objects.create_user("ines", is_staff=True)
     ines.groups.add(Group.objects.get_or_create(name="Instructors")[0])
     made = members.open_class(ines, SchoolClass(name="Systems"))
     members.enrol(made, alice, JoinMethod.CODE)
-    rules = {"shuffle": False, "time_limit_s": 3600}
+    rules = {"shuffle": False, "time_limit_s": 3600, "released_at": timezone.now()}
     schedule = QuizSchedule.objects.create(
         quiz=Quiz.objects.get(name="check-9-1"), school_class=made, **rules
     )

@@ -15,6 +15,7 @@ from academy.classes import matching, members
 from academy.classes.models import Invitation, JoinMethod, Membership, SchoolClass
 from academy.insight.simulation.students import Sitting, Student
 from academy.quizzes.models import AttemptItem, QuizSchedule
+from academy.sample_class.students import PastSitting
 from lessons.item_bank import question_store
 from lessons.models import Quiz
 from lessons.questions.model import SimulatedStudent
@@ -36,13 +37,13 @@ def day(days):
 def walk(site, instructor, student, laggard, photograph):
     log_in_and_open_a_class(site, instructor, photograph)
     plan_the_term(instructor, photograph)
-    grade_a_quiz(instructor)
+    set_homework(instructor)
     skip_a_holiday(instructor)
     enrol_students(site, instructor, student, laggard, photograph)
     see_who_is_behind(site, instructor, student, laggard)
     give_a_lecture(instructor, student, photograph)
-    give_extra_time(instructor)
-    take_the_quiz(student)
+    give_an_extension(instructor)
+    do_the_homework(student)
     review_the_results(instructor, photograph)
     keep_the_gradebook(instructor, student, photograph)
     end_the_term(instructor)
@@ -102,17 +103,16 @@ def plan_the_term(instructor, photograph):
     photograph(page, "plan", 640)
 
 
-def grade_a_quiz(instructor):
+def set_homework(instructor):
     instructor.choose(QUIZ_TITLE)
-    instructor.labels.add("Graded")
-    instructor.page.get_by_role("radio", name="Graded").check()
+    instructor.labels.add("Homework")
+    instructor.page.get_by_role("radio", name="Homework").check()
     instructor.labels.add("Week")
     instructor.page.get_by_role("dialog").get_by_label("Week", exact=True).select_option(index=2)
     instructor.choose("Save")
     instructor.is_told("Saved")
-    expect(instructor.item(QUIZ_TITLE)).to_contain_text("graded")
-    instructor.choose(QUIZ_TITLE, "Points, attempts and late work")
-    instructor.fill({"Closes": f"{day(FIRST_DAY + 22)}T23:59", "Time limit in minutes": "20"})
+    expect(instructor.item(QUIZ_TITLE)).to_contain_text("homework")
+    instructor.choose(QUIZ_TITLE, "Points and late work")
     instructor.choose("More settings")
     instructor.sees("Points for late work")
     instructor.fill(
@@ -189,7 +189,7 @@ def see_who_is_behind(site, instructor, student, laggard):
     instructor.choose("Progress")
     rows = instructor.page.get_by_role("row")
     expect(rows.filter(has_text="Student 01")).to_contain_text("on track")
-    expect(rows.filter(has_text="Student 02")).to_contain_text("4 overdue")
+    expect(rows.filter(has_text="Student 02")).to_contain_text("4 unread")
     instructor.choose("Student 02", "Write a message")
     instructor.fill({"Subject": "Week 1", "Text": "Can I help?"})
     instructor.choose("Send")
@@ -217,12 +217,12 @@ def give_a_lecture(instructor, student, photograph):
     student.sees("Nobody is presenting")
 
 
-def give_extra_time(instructor):
+def give_an_extension(instructor):
     instructor.open_the_quiz("Settings")
     instructor.choose("For one student")
     instructor.select("Student", "Student 01")
     instructor.choose("Choose")
-    instructor.fill({"Time limit multiplied by": "1.5", "Reason": "Agreed extra time"})
+    instructor.fill({"Due": f"{day(FIRST_DAY + 28)}T12:00", "Reason": "Agreed extension"})
     instructor.choose("Save")
 
 
@@ -233,11 +233,15 @@ def find_right_answer(item):
     return kind.simulated_answer(question, item.dealt, student)
 
 
-def take_the_quiz(student):
+class RecentSitting(PastSitting):
+    begins = Sitting.begins
+
+
+def do_the_homework(student):
     student.page.locator(".bar a").first.click()
     student.choose(QUIZ_TITLE)
-    student.sees("30 min")
-    student.choose("Start attempt 1")
+    student.sees("Agreed extension")
+    student.choose("Start the homework")
     boxes = student.page.get_by_role("main").get_by_role("textbox")
     expect(boxes).to_have_count(3)
     answers = ["-1", *map(find_right_answer, AttemptItem.objects.order_by("slot")[1:])]
@@ -245,12 +249,13 @@ def take_the_quiz(student):
         box.fill(answer)
     student.choose("Submit")
     expect(student.page.locator(".mark")).to_contain_text(re.compile("6[67]"), timeout=30_000)
+    student.sees("Your best result is 66.67 %")
     for n in STUDENTS[2:]:
         line = Invitation.objects.get(username=f"student{n:02}")
         user = User.objects.create_user(line.username)
         matching.close(line, members.enrol(line.school_class, user, JoinMethod.LINK)[0])
     for n in STUDENTS[1:-1]:
-        Sitting(
+        RecentSitting(
             student=Student(seed="1", number=n),
             user=User.objects.get(username=f"student{n:02}"),
             quiz=Quiz.objects.get(name=QUIZ),
@@ -272,6 +277,7 @@ def review_the_results(instructor, photograph):
     earlier = timezone.now() - timedelta(days=2)
     Membership.objects.update(joined_at=earlier, agreed_at=earlier)
     instructor.open_the_quiz("Settings")
+    instructor.choose("More settings")
     instructor.fill({"Due": f"{day(0)}T00:00", "Closes": f"{day(0)}T00:00"})
     instructor.choose("Save the settings")
     instructor.field("Close it now").check()
@@ -310,7 +316,7 @@ def end_the_term(instructor):
     instructor.field("Archive the old class now").check()
     instructor.choose("Preview the dates", "Create the copy", "Plan")
     expect(instructor.week(3)).to_contain_text(CHAPTER)
-    expect(instructor.item(QUIZ_TITLE)).to_contain_text("graded")
+    expect(instructor.item(QUIZ_TITLE)).to_contain_text("homework")
     instructor.page.locator(".plan-holiday .menu summary").click()
     instructor.choose("Remove this holiday")
     instructor.is_told("the term ends a week earlier")

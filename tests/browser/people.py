@@ -1,8 +1,16 @@
 """People who use the site by the labels on the screen."""
 
 import re
+from datetime import timedelta
 
+from django.utils import timezone
 from playwright.sync_api import expect
+
+from academy.accounts.models import User
+from academy.classes import members
+from academy.classes.models import JoinMethod, SchoolClass
+from academy.quiz_management import graded_items
+from lessons.content.route_lines import Line
 
 QUIZ_TITLE = "Short check: where the time goes"
 
@@ -66,3 +74,11 @@ class Person:
 def press(page, name, role="button"):
     with page.expect_navigation():
         page.get_by_role(role, name=name, exact=True).first.click()
+
+
+def join_with_homework(brief):
+    """The only guest becomes a student of a class that sets this brief."""
+    User.objects.update(is_guest=False)
+    school = SchoolClass.objects.create(name="Systems")
+    members.enrol(school, User.objects.get(), JoinMethod.CODE)
+    graded_items.grade(school, Line("brief", brief), due_at=timezone.now() + timedelta(days=1))

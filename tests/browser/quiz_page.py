@@ -4,10 +4,20 @@ import re
 
 from playwright.sync_api import expect
 
+from academy.accounts.models import User
+from lessons.models import Lesson
+from lessons.publishing import revisions
+
 LESSON = (
     '---\nid: "9.1"\ntitle: Votes\nlead: Who leads?\nminutes: 5\n---\n# Votes\n\n## One '
     "{#one}\n\nText.\n\n"
 )
+
+
+def edit_lesson(source):
+    """As ines, because an exam follows only the edits of its class's staff."""
+    lesson, ines = Lesson.objects.get(number="9.1"), User.objects.get(username="ines")
+    revisions.publish_edit(lesson, source, author=ines, base=lesson.published.n)
 
 
 def begin(page, live_site):

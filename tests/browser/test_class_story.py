@@ -8,6 +8,7 @@ import re
 import pytest
 from django.contrib.auth.models import Group
 from django.core.management import call_command
+from django.utils import timezone
 from playwright.sync_api import expect
 
 from academy.accounts.models import User
@@ -64,9 +65,8 @@ def taught(live_site):
     for student in students:
         members.enrol(made, student, JoinMethod.CODE)
     for name in ("check-9-1", "labs-9-1"):
-        cell_values.add_schedule(
-            QuizSchedule.objects.create(quiz=Quiz.objects.get(name=name), school_class=made)
-        )
+        quiz, now = Quiz.objects.get(name=name), timezone.now()
+        cell_values.add_schedule(made.quiz_schedules.create(quiz=quiz, released_at=now))
     return made
 
 

@@ -16,13 +16,12 @@ from academy.accounts.models import User
 from academy.quiz_management import notices, scheduling
 from academy.quizzes.models import Attempt, Notice, State
 from lessons.models import Question
-from lessons.publishing import revisions
 from tests import studio_cases
 from tests.browser.axe import in_the_dark, violations
 from tests.browser.exercise_page import write
 from tests.browser.fake_clock import let_pass
 from tests.browser.fake_clock import page as page
-from tests.browser.quiz_page import LESSON, begin, order, saved
+from tests.browser.quiz_page import LESSON, begin, edit_lesson, order, saved
 from tests.exercise_cases import question
 from tests.quiz_source import ELECT, quiz_of
 
@@ -133,7 +132,7 @@ def test_a_correction_reaches_a_student_who_is_typing(alice, live_site, schedule
 
 @pytest.mark.slow
 def test_a_correction_reaches_the_lab_the_code_editor_and_the_board(alice, live_site, scheduled):
-    revisions.take_file(LESSON + quiz_of(ELECT, question(), studio_cases.QUESTION))
+    edit_lesson(LESSON + quiz_of(ELECT, question(), studio_cases.QUESTION))
     alice.clock.install()
     begin(alice, live_site)
     address, items = alice.url, Attempt.objects.get().items.all()
@@ -191,7 +190,7 @@ def test_a_login_in_another_tab_is_enough(alice, live_site):
 
 @pytest.mark.slow
 def test_the_code_editor_follows_the_time_and_keeps_the_code(alice, live_site, scheduled):
-    revisions.take_file(LESSON + quiz_of(question()))
+    edit_lesson(LESSON + quiz_of(question()))
     begin(alice, live_site)
     address = f"{alice.url}1/code/"
     alice.goto(address)

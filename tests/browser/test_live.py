@@ -6,10 +6,9 @@ from playwright.sync_api import expect
 from academy.accounts.models import User
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.rooms import codes
-from lessons.publishing import revisions
 from tests import studio_cases
 from tests.browser.axe import in_the_dark, violations
-from tests.browser.quiz_page import LESSON, cut_off, saved
+from tests.browser.quiz_page import LESSON, cut_off, edit_lesson, saved
 from tests.exercise_cases import question
 from tests.lab_page import log_in
 from tests.quiz_source import ELECT, quiz_of
@@ -78,7 +77,7 @@ def test_an_answer_from_a_failed_laptop_is_accepted_on_live(open_device, schedul
 
 
 def test_the_hold_leaves_a_lab_an_editor_and_a_board_working(open_device, scheduled):
-    revisions.take_file(LESSON + quiz_of(ELECT, question(), studio_cases.QUESTION))
+    edit_lesson(LESSON + quiz_of(ELECT, question(), studio_cases.QUESTION))
     page, refused = open_device("alice"), []
     page.on("response", lambda reply: reply.status == 423 and refused.append(reply.url))
     type_code(page, codes.derive_code(scheduled, None))

@@ -18,6 +18,7 @@ from academy.planning import editing
 from academy.quizzes.models import QuizSchedule
 from lessons.models import Quiz
 from lessons.publishing import revisions
+from tests.browser.quiz_page import edit_lesson
 from tests.job_cases import skip_pauses
 from tests.lab_page import log_in, stop_the_leader
 from tests.lti_platform import INSTRUCTOR, running_lms
@@ -139,7 +140,7 @@ def test_a_grade_arrives_also_after_a_regrade_and_an_outage(live_site, lms, new_
     link = link_the_quiz(ines, lms)
     taught = connect_a_class(ines, lms, live_site, link)
     quiz = Quiz.objects.get(name="check-9-1")
-    # Released, because a total with fixed keys is otherwise hidden while attempts remain.
+    # Released, because the LMS gets no mark that its student cannot see.
     held = QuizSchedule.objects.create(quiz=quiz, school_class=taught, released_at=timezone.now())
     column = cell_values.add_schedule(held)
 
@@ -156,7 +157,7 @@ def test_a_grade_arrives_also_after_a_regrade_and_an_outage(live_site, lms, new_
     take_the_quiz(window)
     arrives(200 / 3)  # the challenge's two points, since the key of the question is wrong
 
-    revisions.take_file(LESSON + QUIZ)
+    edit_lesson(LESSON + QUIZ)
     call_command("regrade", "q-votes", "--class", str(taught.pk), "--apply", "--reason", "The key")
     arrives(100)
 

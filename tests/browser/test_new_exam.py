@@ -29,7 +29,8 @@ def test_a_midterm_is_set_from_the_plan(page, live_site):
     for week in ("Week 1", "Week 2"):
         page.get_by_label(week).check()
     press(page, "Draft the exam")
-    expect(page.get_by_label("Summary")).to_contain_text("0 % of the points are public")
+    expect(page.get_by_label("Summary")).to_contain_text("4 questions")
+    expect(page.get_by_label("Summary")).not_to_contain_text("can be practised")
     press(page, "Pin")
     expect(page.locator(":target")).to_contain_text("pinned")
     press(page, "Preview", "link")

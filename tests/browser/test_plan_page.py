@@ -73,7 +73,7 @@ def test_a_running_term_on_a_phone(live_site, new_context):
     term = editing.start(school, list_routes()["build-it"], date.today() - timedelta(days=17), 12)
     minutes = [week.minutes for week in term.weeks]
     assert max(minutes) <= 3 * min(minutes)
-    editing.set_status(school, ["exercise:lock", "exercise:register"], "graded")
+    editing.set_status(school, ["exercise:lock", "exercise:register"], "homework")
     members.enrol(school, bob, JoinMethod.CODE)
 
     page.goto(f"{home}plan/")

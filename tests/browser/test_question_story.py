@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from django.contrib.auth.models import Group
+from django.utils import timezone
 from playwright.sync_api import expect
 
 from academy.accounts.models import User
@@ -84,7 +85,7 @@ def test_an_exam_is_written_without_markup_taken_and_marked(page, live_site):
 
     made = members.open_class(ines, SchoolClass(name="Systems"))
     members.enrol(made, alice, JoinMethod.CODE)
-    rules = {"holds_results": False}
+    rules = {"released_at": timezone.now()}
     scheduling.set_quiz(made, exams[0], rules=rules, points=Decimal(6), weight=Decimal(1))
     log_in(page, live_site, alice)
     page.goto(f"{live_site}/quizzes/{exams[0].name}/")

@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 
 from academy.accounts.models import User
 from academy.gradebook import cell_values
+from academy.quiz_management.graded_items import HOMEWORK_RULES
 from academy.quizzes.models import Attempt, GradeEvent, QuizSchedule, State
 from tests.browser.quiz_page import answer_all, begin, cut_off, saved
 from tests.lab_page import log_in
@@ -180,18 +181,32 @@ def test_a_countdown_begins_a_day_before_the_end(alice, live_site, scheduled):
 
 
 @pytest.mark.quick
-def test_practice_checks_one_answer_at_a_time(alice, live_site):
-    QuizSchedule.objects.update(released_at=timezone.now())
+def test_homework_checks_one_answer_at_a_time_and_a_solution_halves_it(alice, live_site):
+    QuizSchedule.objects.update(**HOMEWORK_RULES, time_limit_s=None, released_at=None)
     alice.goto(f"{live_site}/quizzes/check-9-1/")
-    alice.get_by_role("button", name="Practise").click()
-    alice.locator("article.question").filter(has_text="How many votes").get_by_label(
-        "Two", exact=True
-    ).check()
+    alice.get_by_role("button", name="Start the homework").click()
     question = alice.locator("article.question").filter(has_text="How many votes")
-    question.get_by_role("button", name="Check").click()
-    expect(question.locator(".checked")).to_contain_text("Two candidates could both have two.")
-    expect(question.locator(".checked")).to_contain_text("Not right yet")
+    feedback = question.locator(".checked")
+
+    def press(*names):
+        for name in names:
+            question.get_by_role("button", name=name, exact=True).click()
+
+    question.get_by_label("Two", exact=True).check()
+    press("Check")
+    expect(feedback).to_contain_text("Two candidates could both have two.")
+    expect(feedback).to_contain_text("Not right yet")
     assert GradeEvent.objects.count() == 0
+    press("Show a hint", "Show the solution")
+    expect(feedback).to_contain_text("it earns half its points")
+    expect(feedback).not_to_contain_text("Three of five is the least")
+    press("Show it, for half the points")
+    expect(feedback).to_contain_text("Three of five is the least")
+    press("Try again")
+    question.get_by_label("Three", exact=True).check()
+    press("Check")
+    note = alice.locator("[data-assignment-note]")
+    expect(note).to_contain_text("Your best result is 4.55 %", timeout=20_000)  # 0.5 of 11 points
 
 
 @pytest.mark.parametrize("width", sample([360, 1440]))

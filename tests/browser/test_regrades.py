@@ -19,6 +19,7 @@ from academy.quizzes.models import QuizSchedule
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests.browser.axe import find_overflow, violations
+from tests.browser.quiz_page import edit_lesson
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES, keyed, quiz_of
 
@@ -50,7 +51,7 @@ def school(live_site):
             attempt.pk, student, attempt.submit_key, {1: Sent(answer=answer, base_rev=0)}
         )
         marks.grade(attempt.pk)
-    revisions.take_file(LESSON + RIGHT)
+    edit_lesson(LESSON + RIGHT)
     return made
 
 

@@ -1,12 +1,16 @@
-"""A visitor with a phone plays the first chapter of the shop, and takes it into the second."""
+"""A visitor with a phone begins the first chapter of the shop, finishes it as homework, and takes
+it into the second.
+"""
 
 import re
 
 import pytest
 from playwright.sync_api import expect
 
+from labs.studio import library
 from tests.browser.axe import violations
 from tests.browser.board_steps import button, item
+from tests.browser.people import join_with_homework
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SIMULATED = {"timeout": 120_000}
@@ -33,7 +37,17 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     expect(page.get_by_text("Cause:")).to_be_visible(**SIMULATED)
     button(page, "Give me a hint").tap()
     expect(page.locator("#hints li:visible")).to_be_focused()
+
+    join_with_homework("shop-0")
+    while button(page, "Give me another hint").is_visible():
+        button(page, "Give me another hint").tap()
+    moves = library.briefs()["shop-0"].chapter.hints[-1]
+    button(page, "Show me the moves").tap()
+    expect(page.locator("#hints li:focus")).to_contain_text("halves what it earns")
+    assert moves not in page.content()
     assert violations(page, "a chapter") == []
+    button(page, "Show them, for half the mark").tap()
+    expect(page.locator("#hints li:focus")).to_have_text(moves)
 
     button(page, "Add Load balancer").tap()
     item(page, "shop").tap()
@@ -42,6 +56,7 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     expect(page.get_by_role("heading", name="Your shop survives")).to_be_focused(**SIMULATED)
     page.get_by_label("What did you decide?").fill("A spare machine.")
     page.reload()
+    expect(page.locator("[data-assignment-note]")).to_contain_text("Your best result is 50 %")
     expect(page.get_by_label("What did you decide?")).to_have_value("A spare machine.")
     page.get_by_role("link", name="Your shop", exact=True).tap()
     page.get_by_role("link", name="The only machine").tap()

@@ -9,10 +9,12 @@ from playwright.sync_api import expect
 from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import JoinMethod, SchoolClass
+from academy.quizzes.models import Help
 from labs.catalog.studio.design import plain
 from labs.studio import library
 from tests.browser.axe import violations
 from tests.browser.board_steps import item, press, start
+from tests.browser.people import join_with_homework
 from tests.lab_page import until
 from tests.studio_cases import lacking
 
@@ -72,6 +74,8 @@ def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
     )
     with page.expect_navigation():
         press(page, "Import as a new design")
+    join_with_homework("shortener")
+    page.reload()
     press(page, "Ask the judge")
     expect(page.locator("#judgement")).to_contain_text("The design misses an objective", **JUDGED)
     expect(page.locator(".design-cause")).to_contain_text("links has a timeout of 3,000 ms")
@@ -79,9 +83,14 @@ def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
     missed = re.search(r"Only [\d.]+ %", page.locator(".design-days").inner_text())[0]
     press(page, "Show the cause on the board")
     expect(page.locator(".board-sheet").get_by_label("Timeout")).to_have_value("3000")
+    expect(page.locator("[data-assignment-note]")).to_contain_text("Your best result is", **JUDGED)
     press(page, "Suggest a remedy")
+    expect(page.locator("#advice")).to_contain_text("a remedy halves what it earns")
+    assert not Help.objects.exists()
+    press(page, "Suggest it, for half the mark")
     expect(page.locator("#advice")).to_contain_text("set “Timeout” to", **JUDGED)
     expect(page.locator("#advice")).to_be_focused()
+    assert Help.objects.get().subject == "shortener"
     page.get_by_role("button", name="Watch the failed run").click()
     expect(page.locator(".board-rehearsal")).to_contain_text(f"failed. {missed}", **JUDGED)
     expect(page.locator(".chip.scenario")).to_have_text("A machine stops")

@@ -19,6 +19,7 @@ from academy.planning import editing, terms
 from academy.planning.models import Plan
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
+from academy.quizzes.homework import jobs as homework
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules.placements import DATES
@@ -47,7 +48,7 @@ SCALE = {"A": 90, "B": 70, "C": 50, "F": 0}
 
 
 def calculate_grade(answers):
-    """Quizzes weigh 20 and drop one score, and the exam weighs 50. Uses none of the site's code."""
+    """Homework weighs 30 and drops one score, and the exam 70. Uses none of the site's code."""
 
     def score(given):
         earned = sum(points for points, answer in zip(POINTS, given, strict=True) if answer == "b")
@@ -63,7 +64,7 @@ def calculate_grade(answers):
         sum(value * weight for value, weight in kept) / sum(weight for _, weight in kept)
         for kept in combinations(scores, len(scores) - 1)
     )
-    percent = round((20 * best + 50 * score(exam)) / 70, 2)
+    percent = round((30 * best + 70 * score(exam)) / 100, 2)
     return f"{float(percent):g}", next(letter for letter in SCALE if percent >= SCALE[letter])
 
 
@@ -96,7 +97,8 @@ def school(live_site):
     for week, quiz in zip(term.weeks, QUIZZES, strict=True):
         editing.add(school, week.pk, [f"quiz:{quiz}"])
         editing.move(school, [f"quiz:{quiz}"], week.pk)
-    editing.set_status(school, [f"quiz:{quiz}" for quiz in QUIZZES], "graded")
+    for status in ("homework", "exam"):
+        editing.set_status(school, [f"quiz:{quiz}" for quiz in QUIZZES], status)
     school.columns.filter(schedule__quiz__name="third").update(weight=WEIGHTS[2])
     for name in ("alice", "bob", "cleo"):
         enrol(school, name)
@@ -112,23 +114,26 @@ def pass_a_week():
     """Moves the past back, because the site's processes read the real clock."""
     dated = {
         Plan: ["first_day"],
-        QuizSchedule: DATES,
+        QuizSchedule: [*DATES, "created_at"],
         Membership: ["agreed_at"],
-        Attempt: ["started_at", "submitted_at"],
+        Attempt: ["started_at", "submitted_at", "first_submitted_at", "due_at"],
     }
     for model, fields in dated.items():
         model.objects.update(**{name: F(name) - timedelta(weeks=1) for name in fields})
 
 
-def play_week(school, quiz):
+def play_week(school, name_of_quiz):
+    quiz = Quiz.objects.get(name=name_of_quiz)
     for name, answers in ANSWERS.items():
-        if (given := answers[QUIZZES.index(quiz)]) not in (EXCUSED, SKIPPED):
+        if (given := answers[QUIZZES.index(quiz.name)]) not in (EXCUSED, SKIPPED):
             user = User.objects.get(username=name)
-            attempt = lifecycle.begin(user, Quiz.objects.get(name=quiz), school)
+            attempt = lifecycle.begin(user, quiz, school if quiz.is_exam else None)
             asked = attempt.items.values_list("slot", "question_version__question__uid")
             sent = {slot: Sent(answer=given[int(uid[-1])], base_rev=0) for slot, uid in asked}
             lifecycle.submit(attempt.pk, user, attempt.submit_key, sent)
             marks.grade(attempt.pk)
+            for schedule in homework.list_homework(user.pk, quiz.name):
+                homework.collect(schedule, user.pk)  # before the week has passed
     pass_a_week()
 
 

@@ -25,7 +25,7 @@ from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 from academy.exercises import tokens
 from academy.operations.bench.answers import audit
 from academy.operations.launch import site_programs
-from academy.quiz_management import graded_items, slow_periods
+from academy.quiz_management import slow_periods
 from academy.quizzes.attempts import deadlines, endings, heartbeat, lifecycle
 from academy.quizzes.models import (
     Attempt,
@@ -41,10 +41,11 @@ from academy.runtime.paths import ROOT
 from academy.web import arrivals, lock_waits, page_queue, priorities
 from labs.exercises import site_client
 from labs.live import redis_client
-from lessons.content.route_lines import Line
-from tests.exercise_cases import RIGHT
+from lessons.models import Quiz
+from tests.exercise_cases import RIGHT, question
 from tests.races.rounds import STUCK_S
 from tests.races.served_site import Student, count_waiting, holding, status
+from tests.web.exams.small_bank import publish
 
 pytestmark = pytest.mark.django_db(transaction=True)
 STUDENTS = 24
@@ -123,24 +124,19 @@ def test_answers_that_wait_beyond_the_deadline_count(served, course, asked, even
 def test_code_that_waits_beyond_the_closing_counts_unless_its_end_came_later(
     served, course, asked, eventually, monkeypatch
 ):
-    made = course(4)
+    made = course(3)
     blocker = Student(served, made.begun(made.users[:1])[0])
-    _, begun, new, cheat = made.users
-    school_class = made.schedule.school_class
-    task = graded_items.grade(school_class, Line("exercise", "echo"), due_at=None)
-    running = lifecycle.begin(begun, task.quiz, school_class)
-
-    def connect(user):
-        monkeypatch.setenv("ACADEMY_TOKEN", tokens.create(user, ""))
-        return site_client.Site(served)
-
-    def submit(site):
-        return site.hand_in("echo", "", [("node.py", RIGHT.encode())])["text"]
+    _, punctual, cheat = made.users
+    publish(2, question())
+    exam = made.school_class.quiz_schedules.create(quiz=Quiz.objects.get(name="check-9-2"))
+    running = [lifecycle.begin(user, exam.quiz, made.school_class) for user in (punctual, cheat)]
 
     def count_all_waiting():
         redis = redis_client.connection()
         return sum(map(redis.zcard, redis.keys("waiting-answers:*")))
 
+    monkeypatch.setenv("ACADEMY_TOKEN", tokens.create(punctual, ""))
+    site = site_client.Site(served)
     fields = {"key": uuid.uuid4(), "files": SimpleUploadedFile("node.py", RIGHT.encode())}
     body, slow = encode_multipart(BOUNDARY, fields), http.client.HTTPConnection(blocker.host)
     headers = {"Content-Type": MULTIPART_CONTENT, "Content-Length": str(len(body))}
@@ -150,21 +146,19 @@ def test_code_that_waits_beyond_the_closing_counts_unless_its_end_came_later(
     with ThreadPoolExecutor() as commands, holding(blocker.attempt):
         saves = occupy_slots(served, blocker)
         eventually("the saves", lambda: count_all_waiting() == SLOTS)
-        receipts = [commands.submit(submit, connect(user)) for user in (begun, new)]
-        eventually("the submissions", lambda: count_all_waiting() == SLOTS + 2)
+        receipt = commands.submit(site.hand_in, "echo", "", [("node.py", RIGHT.encode())])
+        eventually("the submission", lambda: count_all_waiting() == SLOTS + 1)
         closes_at = policy.now()
-        QuizSchedule.objects.filter(pk=task.pk).update(closes_at=closes_at, grace_s=0)
-        assert not endings.finalize(running.pk)
+        QuizSchedule.objects.filter(pk=exam.pk).update(closes_at=closes_at, grace_s=0)
+        assert not endings.finalize(running[0].pk)
         assert status(blocker.send("GET", "/lessons/9.1/")) == 503  # which takes three seconds
         slow.send(body[-1:])
-        eventually("the late submission", lambda: count_all_waiting() == SLOTS + 3)
+        eventually("the late submission", lambda: count_all_waiting() == SLOTS + 2)
 
     assert {status(line) for line in saves} == {200}
-    assert all("Your receipt is" in one.result() for one in receipts)
+    assert "Saved as your answer" in receipt.result()["text"]
     assert status(slow) == 422
-    submitted = Attempt.objects.filter(quiz=task.quiz, submitted_at__lt=closes_at)
-    assert {one.user for one in submitted} == {begun, new}
-    assert Attempt.objects.filter(quiz=task.quiz).count() == 2
+    assert [one.items.get().draft for one in running] == [{"source": RIGHT}, None]
 
 
 @contextmanager

@@ -642,7 +642,7 @@ def test_a_regrade_against_everything(course, asked):
     for attempt in rows:
         marks.grade(attempt.pk)
     fresh = made.begun(users[ROUNDS // 2 :])
-    revisions.take_file(keyed(LESSON, "a"))
+    revisions.publish_edit(made.quiz.lesson, keyed(LESSON, "a"), author=made.instructor, base=1)
     question = Question.objects.get(uid="q-votes")
     run = requests.plan(question, made.school_class, "new_key", made.instructor)
     items = {

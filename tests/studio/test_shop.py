@@ -28,7 +28,6 @@ from labs.studio.shop import (
     is_overlap,
     list_chapters,
     list_open,
-    make_bare_start,
     make_start,
     read_solution,
 )
@@ -219,9 +218,8 @@ def test_a_carried_design_keeps_the_places_that_do_not_overlap():
 CROWDED = tuple(Component(id=f"s{number}", part="service") for number in range(COMPONENTS_MAX))
 
 
-def test_a_design_beyond_repair_is_not_replaced_with_ours():
+def test_a_design_beyond_repair_is_not_carried():
     assert carry(Design(boxes=CROWDED), CHAPTERS[4]) is None
-    assert list_blocking(make_bare_start(CHAPTERS[4]), CHAPTERS[4]) == []
 
 
 @pytest.mark.parametrize("number", [0, 2, 4, 10])
