@@ -67,9 +67,6 @@ def lab(request: HttpRequest, slug: str) -> HttpResponse:
     """A lab's own page. It opens with a figure, or with the workbench if the address asks for a
     scenario or for free play, or if the lab has no figure or is about the user's own design.
     """
-    is_exploring = any(name in request.GET for name in ("scenario", "figure", "play"))
-    if not is_exploring and (graded := import_string(settings.LABS_DIVERT)(request, "lab", slug)):
-        return graded
     asked, place = request.GET.get("scenario"), Place.at(Kind.LAB, slug)
     try:
         found, figure = runs.resolve(slug, None, None)[0], None

@@ -1,7 +1,7 @@
 """Gathers what a student has passed, for the page that they can share. It never holds a failure.
 
 A showcase is plain data, because a link stores a copy. Stored copies must stay readable, so only
-ever add fields, each with a default. An embargo can begin after the copy was made, so `withhold`
+ever add fields, each with a default. An exam can begin after the copy was made, so `withhold`
 is applied again whenever one is shown.
 """
 

@@ -17,6 +17,7 @@ from django.template.defaultfilters import filesizeformat
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.refusals import AttemptOver
 from academy.quizzes.models import AnswerFile, AttemptItem, LateFile
+from academy.quizzes.schedules.visibility import is_mere_practice
 from academy.site.refusals import Refused
 
 NOT_IN_PRACTICE = "Files are collected only when a class takes the quiz."
@@ -29,7 +30,7 @@ def takes_file(item: AttemptItem) -> bool:
 
 def store(item: AttemptItem, user: Any, file: UploadedFile) -> AttemptItem:
     """Raises Refused, which is AttemptOver if the time is up."""
-    if item.attempt.practice:  # nobody would read it, and any visitor could fill the database
+    if is_mere_practice(item.attempt):  # nobody would read it, and anybody could fill the database
         raise Refused(NOT_IN_PRACTICE)
     name, size = file.name or "", file.size or 0
     check(name, size, **item.dealt["takes_file"])

@@ -79,7 +79,9 @@ class Copy:
         }
         if self.schedule.quiz.line.kind == "incident":  # both marks come from one night
             nights = [list(night) for _, night in groupby(results, key=attrgetter("work"))]
-            best = max([held, *nights], key=lambda night: sum(one.fraction for one in night))
+            best = max(
+                [held, *nights], key=lambda night: (sum(one.fraction for one in night), len(night))
+            )
             results, held = ([], held) if decided or best is held else (best, [])
         by_uid = {result.uid: result for result in held}
         for result in results:
@@ -103,9 +105,9 @@ class Copy:
 
 def is_better(new: Result, old: Result | None) -> bool:
     """Of an essay or a file, the last one that was handed in counts."""
-    if new.mark is None:
-        return old is None or (new.at > old.at and new.answer != old.answer)
-    return new.fraction > (old.fraction if old else 0)
+    if old and new.mark is None:
+        return new.at > old.at and new.answer != old.answer
+    return old is None or new.fraction > old.fraction
 
 
 @transaction.atomic
@@ -170,7 +172,7 @@ def store_best(copy: Copy, rules: Policy, results: Sequence[Result]) -> bool:
     if attempt and can_replace(copy, rules, chosen, kept, at):
         slots = [row.item.slot for row in copy.rows if row.item.pk not in kept]
         attempt.items.filter(slot__in=slots).delete()
-        stays = {copy.held[pk].uid for pk in kept}
+        stays = [copy.held[pk].uid for pk in kept]
         written = [one for one in chosen if not copy.is_held(one) and one not in stays]
     else:
         attempt, slots, written = begin_copy(copy), list(range(1, len(chosen) + 1)), chosen

@@ -140,6 +140,13 @@ def list_open_homework(user: Any, quiz_name: str = "") -> list[QuizSchedule]:
     return [schedule for schedule in own if at and rules[schedule.pk].goes_on(at)]
 
 
+def is_mere_practice(attempt: Attempt) -> bool:
+    """Whether no class gets its essays and files."""
+    return attempt.practice and (
+        attempt.is_review or not list_open_homework(attempt.user, attempt.quiz.name)
+    )
+
+
 def why_no_practice(user: Any, quiz: Quiz) -> str:
     """Why this user must not practise this quiz now, or "" if they may. Homework goes on in its
     class if its lesson is withdrawn, or no longer has it.

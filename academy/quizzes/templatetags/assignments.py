@@ -4,10 +4,10 @@ from typing import Any
 from django import template
 
 from academy.quizzes.homework.copies import Copy
-from academy.quizzes.models import Attempt
+from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.pages import assignments
 from academy.quizzes.pages.presentation import Row
-from academy.quizzes.schedules.visibility import list_open_homework
+from academy.quizzes.schedules.visibility import is_mere_practice, list_open_homework
 from lessons.content.route_lines import Kind, Line
 from lessons.item_bank.task_quizzes import name_quiz
 
@@ -32,3 +32,8 @@ def find_homework(attempt: Attempt) -> Copy | None:
 @register.filter
 def has_essay(rows: Iterable[Row]) -> bool:
     return any(row.kind.by_hand for row in rows)
+
+
+@register.filter
+def goes_unread(item: AttemptItem | None) -> bool:
+    return bool(item and is_mere_practice(item.attempt))
