@@ -10,8 +10,10 @@ from academy.formats.plurals import counted
 from academy.planning import openings
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.models.schedules import FixedKeys
+from academy.quizzes.regrades import question_changes
 from academy.quizzes.schedules import closing, kept_questions, policy
 from lessons.access import rights
+from lessons.item_bank import question_store
 from lessons.models import Question, Quiz
 from lessons.questions.registry import is_quick
 
@@ -25,13 +27,16 @@ class Need(NamedTuple):
 def list_needs(school_class: SchoolClass, user: Any) -> Iterator[Need]:
     pk = school_class.pk
     exams = school_class.quiz_schedules.filter(is_homework=False, ungraded_at=None)
-    for exam in closing.select_open(exams, policy.now()).select_related("quiz"):
-        if kept_questions.digest_changes(exam) not in ("", exam.declined):
+    coming = set(closing.select_open(exams, policy.now()).values_list("pk", flat=True))
+    for exam in exams.select_related("quiz"):
+        is_coming = exam.pk in coming
+        has_news = kept_questions.digest_changes(exam) not in ("", exam.declined)
+        if has_news and (is_coming or would_change_marks(exam)):
             url = reverse("quiz_management:changes", args=[pk, exam.pk])
             yield Need(
                 url, f"New versions of questions in {exam.quiz}", "It asks them as you set them."
             )
-        if count := count_practised(exam):
+        if is_coming and (count := count_practised(exam)):
             yield Need(
                 reverse("quiz_management:content", args=[pk, exam.pk]),
                 f"Students can practise {counted(count, 'question')} of {exam.quiz}",
@@ -43,6 +48,13 @@ def list_needs(school_class: SchoolClass, user: Any) -> Iterator[Need]:
     for lesson in openings.list_withdrawn(school_class):
         text = "Your students cannot read it. Take it out of the plan, or ask an administrator."
         yield Need(reverse("planning:plan", args=[pk]), f"Lesson {lesson} was withdrawn", text)
+
+
+def would_change_marks(exam: QuizSchedule) -> bool:
+    """As a corrected key does. A regrade is offered only once the exam has the new version."""
+    uids = exam.uids & exam.kept_versions.keys()
+    kept, current = (question_store.load_versions(uids, pins) for pins in (exam.kept_versions, {}))
+    return any(question_changes.changes(kept[uid], current[uid]) for uid in uids)
 
 
 def count_practised(exam: QuizSchedule) -> int:

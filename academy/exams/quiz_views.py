@@ -6,10 +6,8 @@ school's own quiz becomes private in its lesson's text.
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.core.exceptions import PermissionDenied
 from django.db import transaction
-from django.db.models import Q
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
@@ -18,7 +16,7 @@ from django.views.decorators.http import require_http_methods
 from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.holds import select_withheld
 from academy.classes.models import SchoolClass
-from academy.exams import editing, scope
+from academy.exams import editing, needs, scope
 from academy.exams.models import MINUTES_MAX, Exam
 from academy.exams.views import return_to_exam
 from academy.planning.models import Item
@@ -118,9 +116,9 @@ def publish(request: HttpRequest, quiz: Quiz, *, is_private: bool) -> None:
 def offer_publishing(request: HttpRequest, pk: int, name: str) -> HttpResponse:
     """For a quiz that an upgrade made private, because a class was to be asked its questions."""
     school_class = require_instructor_of_open_class(request, pk)
-    quiz = get_object_or_404(Quiz, ~Q(public_display=""), name=name, is_exam=True)
-    if not rights.may_publish(request.user, quiz.lesson):
-        raise PermissionDenied
+    quiz = next((one for one in needs.list_publishable(request.user) if one.name == name), None)
+    if quiz is None:
+        raise Http404("This quiz is not waiting for you to publish it.")
     if request.method != "POST":
         return render(request, "exams/publish_quiz.html", {"class": school_class, "quiz": quiz})
     try:

@@ -150,7 +150,6 @@ def rules_page(
         "class": found,
         "form": form,
         "schedule": held,
-        "none_left": held is None and not form.has_choices,
         "with_untitled": [] if held else list_lessons_with_untitled(request.user),
     }
     if held is not None:
