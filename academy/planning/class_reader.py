@@ -17,8 +17,8 @@ from lessons.models import Lesson
 
 class ClassReader(AnonymousUser):
     """Stands for all students of a class wherever a function asks what a user may read. Like a
-    visitor, it has no rights or answers of its own. Without a
-    class, it sees only the public course.
+    visitor, it has no rights or answers of its own. Without a class, it sees only the public
+    course.
     """
 
     def __init__(self, school_class: SchoolClass | None) -> None:

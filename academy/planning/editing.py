@@ -253,11 +253,12 @@ def spread(school_class: SchoolClass, key: str, week_count: int) -> None:
     entry.item.save()
 
 
-def find_kind(entry: Entry) -> str:
-    """The one of GRADED that the entry has or can get, if any."""
-    if entry.schedule:
-        return entry.schedule.noun
-    return "" if entry.kind in ("lesson", "date") else graded_items.find_kind(name_line(entry))
+def find_kind(school_class: SchoolClass, entry: Entry) -> str:
+    """The one of GRADED that the entry has or can get, if any. Work that once counted keeps its."""
+    if entry.kind in ("lesson", "date"):
+        return ""
+    schedule = entry.schedule or graded_items.find_schedule(school_class, name_line(entry))
+    return schedule.noun if schedule else graded_items.find_kind(name_line(entry))
 
 
 def name_line(entry: Entry) -> Line:
@@ -269,9 +270,10 @@ def set_status(school_class: SchoolClass, keys: str | Collection[str], status: s
     """Returns the entries that have the status now, because not everything can be graded."""
     term = lock_term(school_class)
     entries = get_entries(term, [keys] if isinstance(keys, str) else keys)
-    is_graded = status in GRADED
-    if is_graded and not (entries := [entry for entry in entries if find_kind(entry) == status]):
-        raise Refused(UNFIT[status])
+    if is_graded := status in GRADED:
+        entries = [entry for entry in entries if find_kind(school_class, entry) == status]
+        if not entries:
+            raise Refused(UNFIT[status])
     for entry in entries if is_graded else add_quizzes(term, entries):
         if is_graded and not entry.schedule:
             grade(term, entry)

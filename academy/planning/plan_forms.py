@@ -126,7 +126,7 @@ class ItemForm(DatesForm):
         self.initial.update(status=entry.status, week=week_pk, week_count=entry.item.week_count)
         if entry.kind not in TASKS:
             del self.fields["week_count"]
-        kind = editing.find_kind(entry)
+        kind = editing.find_kind(term.school_class, entry)
         can_become_exam = entry.kind == "quiz" and not entry.schedule
         statuses = [
             one

@@ -209,7 +209,8 @@ def item(request: HttpRequest, pk: int) -> HttpResponse:
     else:
         form = ItemForm(term, entry, week.pk, request.POST or None)
     is_reset = request.POST.get("do") == "reset"
-    if form.is_valid() and form.cleaned_data.get("status") == "exam" != editing.find_kind(entry):
+    wants_exam = form.is_valid() and form.cleaned_data.get("status") == "exam"
+    if wants_exam and editing.find_kind(found, entry) != "exam":
         url = reverse("exams:from_quiz", args=[pk, entry.name])
         return HttpResponseClientRedirect(url) if request.htmx else redirect(url)  # type: ignore[attr-defined]
     if is_reset or form.is_valid():
