@@ -181,7 +181,7 @@ def read_answers(
         "class": school_class.pk,
         "over": [str(state) for state in OVER],
         "graded": [name for name, entry in quizzes.items() if entry.is_exam],
-        "practised": [name for name, entry in quizzes.items() if not entry.schedule],
+        "practised": [name for name, entry in quizzes.items() if not entry.is_exam],
         "students": students,
         "sharing": shared,
     }
