@@ -24,12 +24,12 @@ Even keys live on A and odd keys on B. Where is key {{ key }}?
 
 
 def set_exam(school_class, name="midterm", **rules):
-    """With the questions of the lesson's quiz. By default, it shows results by date."""
+    """With the questions of the lesson's quiz. By default, its results need no release."""
     slots = Quiz.objects.get(name="check-9-1").slots
     quiz = Quiz.objects.create(
         name=name, title=name.title(), slots=slots, is_exam=True, is_asked=False
     )
-    rules = {"shuffle": False, "attempts_max": None, "holds_results": False, **rules}
+    rules = {"shuffle": False, "attempts_max": None, "results": "at_once", **rules}
     return scheduling.set_quiz(
         school_class, quiz, rules=rules, points=Decimal(100), weight=Decimal(1)
     )

@@ -142,7 +142,7 @@ def test_a_copy_of_a_public_question_is_pointed_out_in_the_editor_and_the_class(
     editing.add(
         school, editing.start(school, None, timezone.localdate(), 1).weeks[0].pk, ["quiz:midterm"]
     )
-    sent = {"do": "graded", "keys": "quiz:midterm"}
+    sent = {"do": "exam", "keys": "quiz:midterm"}
     assert warning in ines.post(f"/classes/{school.pk}/plan/", sent, follow=True).text
     overview = reverse("quiz_management:quizzes", args=[school.pk])
     assert warning in ines.get(overview).text

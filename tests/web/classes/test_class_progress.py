@@ -26,7 +26,7 @@ from academy.quizzes.inline.questions import list_questions
 from academy.quizzes.models import PolicyOverride
 from lessons.content.route_lines import Line
 from lessons.course.outlines import load_shape
-from lessons.models import Prediction, Quiz, SectionRead
+from lessons.models import Prediction, Question, Quiz, SectionRead
 from lessons.progress import tracking
 from lessons.publishing import revisions
 from tests.job_cases import work_off
@@ -116,8 +116,8 @@ def test_staff_see_who_is_behind(school, staff, alice, bob, lesson):
     Achievement.objects.create(user=bob, slug="echo", kind="holds")
     today = timezone.now().date().isoformat()
     assert export(staff, school) == {
-        "alice": ["100", "0", today, "0", ""],
-        "bob": ["0", "100", today, "2", "Clocks; Check yourself"],
+        "alice": ["100", "0", today, "0", "0", ""],
+        "bob": ["0", "100", today, "0", "2", "Clocks; Check yourself"],
     }
     table = staff.get(f"/classes/{school.pk}/progress/")
     assert [row.enrolment.user for row in table.context["rows"]] == [bob, alice]
@@ -126,6 +126,26 @@ def test_staff_see_who_is_behind(school, staff, alice, bob, lesson):
     page = staff.get(f"/classes/{school.pk}/progress/{enrolment_of(bob).pk}/")
     states = [tally.states for tally in page.context["standing"].tallies]
     assert states == [["overdue", "overdue", "optional"], ["done"]]
+
+
+def test_missed_homework_is_shown_apart_from_unread_pages(school, staff, alice, bob, lesson):
+    Membership.objects.update(agreed_at=timezone.now() - timedelta(9))
+    graded_items.grade(school, QUIZ, due_at=timezone.now() + timedelta(1))
+    answer(alice, "b")
+    work_off("grading")
+    tracking.mark_lesson_read(bob, lesson)
+    school.quiz_schedules.update(due_at=timezone.now(), closes_at=timezone.now())
+    page = BeautifulSoup(staff.get(f"/classes/{school.pk}/progress/").text, "html.parser")
+    assert [chip.text for chip in page.select("td .standing-chip")] == ["1 missed", "1 unread"]
+    rows = export(staff, school)
+    assert (rows["alice"][3:], rows["bob"][3:5]) == (["0", "1", "Clocks"], ["1", "0"])
+
+
+def test_joining_says_that_earlier_results_count(school, as_user, person):
+    members.replace_code(school)
+    school.refresh_from_db()
+    said = as_user(person("carl")).get(f"/classes/join/?code={school.join_code}").text
+    assert "counts for it, even if you did it before you joined" in said
 
 
 def test_a_lesson_without_headings_is_done_once_it_was_opened(
@@ -158,11 +178,11 @@ def test_only_a_finished_item_of_the_plan_moves_the_last_activity(school, staff,
 
 def test_graded_work_follows_each_students_own_rules(school, staff, alice, bob, person):
     carol, dave = (join(school, person(name)) for name in ("carol", "dave"))
-    answer(alice, "b")  # practice
     now = timezone.now()
     Membership.objects.update(agreed_at=now - timedelta(days=1))
     schedule = graded_items.grade(school, QUIZ, due_at=now + timedelta(hours=1))
-    answer(dave, "a", school)
+    answer(dave, "a")
+    work_off("grading")
     graded_items.move(schedule, due_at=now - timedelta(hours=1))
     tomorrow = now + timedelta(days=1)
     PolicyOverride.objects.create(schedule=schedule, user=bob, due_at=tomorrow, closes_at=tomorrow)
@@ -188,7 +208,7 @@ def test_an_older_class_shows_nothing_before_the_switch_and_the_notice(
     assert "alice" not in staff.get(f"{base}progress/").text
     assert staff.get(f"{base}progress/export/").status_code == 302
 
-    hidden = ["", "", "", "", "has not seen the notice"]
+    hidden = ["", "", "", "", "", "has not seen the notice"]
     for _ in range(2):
         staff.post(f"{base}progress/switch/", {"show": "on"})
         assert all(NOTICE in student.get(place).text for place in places)
@@ -206,7 +226,7 @@ def test_joining_below_the_notice_counts_until_the_student_leaves(school, staff,
     student = as_user(carol)
     assert "whether you have done each item" in student.get("/classes/join/").text
     student.post("/classes/join/", {"code": school.join_code})
-    assert export(staff, school)["carol"][3] == "2"
+    assert export(staff, school)["carol"][4] == "2"
     members.leave(enrolment_of(carol))
     assert "carol" not in export(staff, school)
     members.enrol(school, carol, JoinMethod.PLATFORM)
@@ -363,11 +383,16 @@ def test_staff_see_what_the_class_got_wrong_and_present_it(
     assert list_topics(staff, school) == []
 
 
-def test_a_graded_quiz_counts_only_its_own_attempts(school, staff, alice, bob, person):
+def test_homework_counts_practice_and_an_exam_only_its_own_attempts(
+    school, staff, alice, bob, person
+):
     students = [alice, bob, *(join(school, person(f"student-{n}")) for n in range(3))]
     for student in students:
         answer(student, "a")
+    work_off("grading")
     graded_items.grade(school, QUIZ, due_at=timezone.now() + timedelta(hours=1))
+    assert [topic[1:] for topic in list_topics(staff, school)] == [(5, 5, "Two")]
+    school.quiz_schedules.update(is_homework=False)
     for student, choice in zip(students, "cccbb", strict=True):
         answer(student, choice, school)
     work_off("grading")
@@ -385,7 +410,9 @@ def test_an_assistant_is_not_shown_the_questions_of_their_own_exam(
     members.set_role(enrolment_of(assistant), Role.ASSISTANT)
     assert list_topics(as_user(assistant), school)
     other = taught(assistant, name="Another")
-    graded_items.grade(other, QUIZ, due_at=timezone.now() + timedelta(hours=1))
+    other.quiz_schedules.create(quiz=Quiz.objects.get(name=QUIZ.name))
+    Question.objects.update(is_private=True)
+    school.quiz_schedules.create(quiz=Quiz.objects.get(name=QUIZ.name), is_homework=True)
     assert list_topics(as_user(assistant), school) == []
 
 

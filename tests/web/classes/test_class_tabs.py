@@ -55,7 +55,7 @@ def assistant(school, person):
 @pytest.fixture
 def schedule(school, lesson_source):
     revisions.take_file(lesson_source(extra=quiz_of(ESSAY)))
-    rules = {"time_limit_s": 600, "grace_s": 0}
+    rules = {"time_limit_s": 600, "grace_s": 0, "results": "at_once"}
     return scheduling.set_quiz(
         school, Quiz.objects.get(), rules=rules, points=Decimal(4), weight=Decimal(1)
     )

@@ -2,7 +2,6 @@
 
 import re
 from datetime import timedelta
-from decimal import Decimal
 from html import unescape
 
 import pytest
@@ -10,10 +9,9 @@ from django.utils import timezone
 
 from academy.classes.templatetags.class_address import draw_qr_code
 from academy.planning.models import Item, Plan, Week
-from academy.quiz_management import scheduling
 from lessons.item_bank import dealing
 from lessons.item_bank.purposes import Purpose
-from lessons.models import Audience, Lesson, Quiz
+from lessons.models import Audience, Lesson, Question
 from lessons.publishing import revisions
 from tests.quiz_source import ESSAY, TRIPS, VOTES, WORD, quiz_of, write_inline
 from tests.web.classes.lesson_figures import GUIDED_FIGURE
@@ -77,14 +75,12 @@ def test_questions_are_practice_variants_and_their_answers_are_optional(hand_out
     assert str(2 * calls * delay) in answers.replace(",", "")
 
 
-def test_an_embargo_applies_although_the_instructor_may_see_the_question(hand_out, school):
+def test_a_private_question_is_left_out_although_the_instructor_may_see_it(hand_out):
     assert "How many votes" in hand_out()
-    quiz = Quiz.objects.get(name="check-9-1")
-    scheduling.set_quiz(school, quiz, rules={}, points=Decimal(10), weight=Decimal(1))
+    Question.objects.update(is_private=True)
     html = hand_out("&page=b&answers=1")
     assert "How many votes" not in html
     assert "Three" not in html
-    assert "leaves out 2 questions" in html
 
 
 def test_a_lesson_has_the_added_pages_but_not_the_skipped_ones(hand_out, school):

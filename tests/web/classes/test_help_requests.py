@@ -7,6 +7,7 @@ from html import unescape
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
+from django.utils import timezone
 
 from academy.accounts.guests import new_guest
 from academy.classes import members
@@ -230,6 +231,7 @@ def test_a_regrade_request_goes_to_its_own_class(hers, ines, school, schedule, a
         return str(checks_wanted.send(None, school_class=school))
 
     other, attempt = taught(alice, name="Other"), hand_in(begin(schedule, alice))
+    school.quiz_schedules.update(released_at=timezone.now())
     link = find_link(hers, f"/attempts/{attempt.pk}/", "attempt")
     url = ask(hers, link, is_regrade="on", school_class=other.pk)
     assert HelpRequest.objects.get(school_class=school).is_regrade and url in list_open_work()

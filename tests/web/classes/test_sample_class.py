@@ -1,18 +1,16 @@
 """The sample class: what it contains, what it must never touch, and its removal."""
 
 import re
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 from django.urls import reverse
-from django.utils import timezone
 
 from academy.accounts import one_time_links, roles
 from academy.accounts.models import User
 from academy.class_progress import sharing, standings
 from academy.classes import members
 from academy.classes.models import JoinMethod, SchoolClass
-from academy.exercises import solutions
 from academy.insight.question_reviews import review_questions
 from academy.jobs import worker
 from academy.lti import enrolment
@@ -21,13 +19,11 @@ from academy.mail import mailings
 from academy.mail.models import Message
 from academy.planning import copies
 from academy.question_bank import access, results
-from academy.quiz_management import graded_items, marking
+from academy.quiz_management import marking
 from academy.quizzes.models import AttemptItem, GradeEvent
 from academy.quizzes.regrades import grader_changes, requests
-from academy.quizzes.schedules import embargoes
 from academy.sample_class import building, midterm
 from academy.site.refusals import Refused
-from lessons.content.route_lines import Line
 from lessons.models import Question
 from tests import course
 
@@ -103,7 +99,7 @@ def test_it_has_work_to_do_and_leaves_no_trace(instructor, ines):
     assert sum(question.waiting for question in marking.questions(schedule)) == 1
     [doubtful] = list_doubtful(sample)
     assert (doubtful.key, doubtful.wrong[0].text) == ("Three servers", "Two servers")
-    assert "<b>Assessment</b> Midterm" in ines.get(f"{home}plan/").text
+    assert "<b>Exam</b> Midterm" in ines.get(f"{home}plan/").text
     overview = ines.get(home).text
     assert overview.index("1 key to check") < overview.index("Release the results of")
     listed = ines.get(f"{home}quizzes/{schedule.pk}/results/").text
@@ -188,25 +184,22 @@ def test_only_a_real_class_sends_mail(sample, instructor, settings, is_sample):
     assert Message.objects.count() == (0 if is_sample else 4)
 
 
-def test_it_closes_no_practice_and_adds_nothing_to_the_statistics(few, instructor, taught):
+def test_it_adds_nothing_to_the_statistics(few, instructor):
     course.put_course(searchable=False)
-    sample, now = build(instructor), timezone.now()
-    quiz = sample.quiz_schedules.filter(quiz__is_exam=False).first()
-    for line in (Line("quiz", "check-8-5"), Line("exercise", "echo")):
-        graded_items.grade(sample, line, due_at=now + timedelta(days=1))
-    answered = Question.objects.filter(uid__in=quiz.uids)
+    homework = build(instructor).quiz_schedules.filter(is_homework=True).first()
+    answered = Question.objects.filter(uid__in=homework.uids)
 
-    def list_effects():
-        return [
-            any(embargoes.embargoed(now).values()),
-            solutions.is_graded("echo"),
-            any(results.list_first_answers(row.current, [], is_practice=False) for row in answered),
-        ]
+    def is_counted():
+        return any(
+            results.list_first_answers(row.current, [], is_practice=is_practice)
+            for row in answered
+            for is_practice in (True, False)
+        )
 
-    assert list_effects() == [False] * 3
+    assert not is_counted()
     SchoolClass.objects.update(is_sample=False)
     User.objects.update(is_simulated=False)
-    assert list_effects() == [True] * 3
+    assert is_counted()
 
 
 def test_a_release_never_asks_it_for_a_regrade(few, instructor, monkeypatch):

@@ -47,7 +47,7 @@ def dump_database():
 def test_the_instructor_has_a_students_pages_until_leaving(viewer, school):
     gradebook = f"/classes/{school.pk}/gradebook/"
     quiz = viewer.get("/quizzes/check-9-1/").text
-    assert "Start attempt 1" in quiz and "under embargo" in quiz
+    assert "Start attempt 1" in quiz
     assert "Site administration" not in quiz
     assert "Check yourself" in viewer.get("/").text
     refused = viewer.get(gradebook)

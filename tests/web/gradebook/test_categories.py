@@ -1,16 +1,26 @@
 """Categories with weights, dropping the lowest scores, letter grades, and their explanations."""
 
+from datetime import timedelta
 from decimal import Decimal
 
 import pytest
+from django.utils import timezone
 
 from academy.audit.models import Entry
+from academy.classes import members
+from academy.classes.models import JoinMethod, SchoolClass
 from academy.gradebook import cell_values, columns, csv_files, grid, letters, signals
 from academy.gradebook.cell_values import Cell
 from academy.gradebook.forms import CategoryForm
 from academy.gradebook.models import Category, Column
 from academy.gradebook.total import compute_total
+from academy.quiz_management import graded_items, scheduling
 from academy.site.refusals import Refused
+from lessons.content.route_lines import Line
+from lessons.models import Quiz
+from lessons.publishing import revisions
+from tests.grade_cases import mark
+from tests.quiz_source import VOTES, quiz_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 SCALE = "A 90\nB+: 80,5 %\n\nF 0"
@@ -155,3 +165,20 @@ def test_only_instructors_change_the_scheme(as_user, school, alice, bob):
             403,
             404,
         ]
+
+
+def test_a_new_class_weighs_homework_30_and_exams_70_by_their_minutes(ines, alice, lesson_source):
+    revisions.take_file(lesson_source(extra=quiz_of(VOTES)))
+    ines.post("/classes/new/", {"name": "New", "time_zone": "UTC"})
+    made, due_at = SchoolClass.objects.get(), timezone.now() + timedelta(days=1)
+    members.enrol(made, alice, JoinMethod.CODE)
+    quiz = Quiz.objects.get()
+    for line, points in ((Line("quiz", quiz.name), 10), (Line("exercise", "echo"), 100)):
+        mark(graded_items.grade(made, line, due_at=due_at).column, alice, points)
+    for minutes, points in ((30, 100), (90, 20)):
+        exam = Quiz.objects.create(name=minutes, title=minutes, slots=quiz.slots, is_exam=True)
+        rules = {"time_limit_s": 60 * minutes}
+        schedule = scheduling.set_quiz(made, exam, rules=rules, points=Decimal(100))
+        mark(Column.objects.get(schedule=schedule), alice, points)
+    (row,) = grid.build_grid(made).rows
+    assert (row.categories, row.total) == ([1, Decimal("0.4")], Decimal("0.58"))

@@ -76,6 +76,8 @@ def quiz(school, lesson_source):
         closes_at=at + HOUR,
         late=[[24, 80]],
         shuffle=False,
+        attempts_max=2,
+        results="at_once",
     )
     return cell_values.add_schedule(schedule)
 
@@ -789,7 +791,7 @@ def test_a_hidden_column_is_not_there(as_user, instructor, school, quiz, essay, 
     assert client.get(f"/classes/{school.pk}/marks/{essay.pk}/").status_code == 404
 
 
-@pytest.mark.parametrize("when", ["closed", "released", "never"])
+@pytest.mark.parametrize("when", ["closed", "release"])
 def test_no_number_is_shown_before_its_release_and_none_can_be_worked_out(
     as_user, instructor, school, quiz, essay, take, alice, when
 ):
@@ -797,7 +799,7 @@ def test_no_number_is_shown_before_its_release_and_none_can_be_worked_out(
     cell_values.record_decision(
         essay, alice, "override", actor=instructor, reason="Read", points=Decimal(50)
     )
-    QuizSchedule.objects.update(score_when=when)
+    QuizSchedule.objects.update(results=when)
     client = as_user(alice)
     for _ in range(2):
         shown = words(page(client.get(f"/classes/{school.pk}/marks/")))
@@ -815,8 +817,6 @@ def test_no_number_is_shown_before_its_release_and_none_can_be_worked_out(
             quiz, alice, "override", actor=instructor, reason="By hand", points=Decimal(25)
         )
     cell_values.record_decision(quiz, alice, "lifted", actor=instructor, reason="x")
-    if when == "never":
-        return
     missing_work.set_policy(school, counts_as_zero=False)
     close(quiz)
     QuizSchedule.objects.update(released_at=policy.now())

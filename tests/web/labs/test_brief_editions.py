@@ -25,7 +25,7 @@ pytestmark = pytest.mark.slow
 SHOP = library.briefs()["shop"]
 DEMANDING = replace(SHOP, objectives=replace(SHOP.objectives, no_duplicates=True))
 OWN_QUESTION = QUESTION.partition("A kiosk")[0] + ":brief: shop\nDraw it.\n:::\n"
-RULES = {"score_when": "at_once", "feedback_when": "closed", "key_when": "closed"}
+RULES = {"results": "at_once"}
 
 
 @pytest.fixture

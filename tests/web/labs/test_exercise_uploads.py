@@ -63,7 +63,7 @@ def holder(user, **rights):
 
 
 def begin(user):
-    """Begins the graded exercise, and returns the address of its editor."""
+    """Begins the exam, and returns the address of its editor."""
     schedule = QuizSchedule.objects.get()
     attempt = lifecycle.begin(user, schedule.quiz, schedule.school_class)
     return f"/attempts/{attempt.pk}/1/code/"
@@ -73,17 +73,10 @@ def is_accepted(client):
     return client.post(f"{PAGE}hand-in/upload/").status_code != 401
 
 
-def submit(client, files=PYTHON, to="", key=None):
+def submit(client, files=PYTHON, to=""):
     """As the command does."""
-    fields = {"to": to, "key": key or uuid.uuid4()} | form_of(files)
+    fields = {"to": to, "key": uuid.uuid4()} | form_of(files)
     return client.post(f"{PAGE}hand-in/upload/", fields).json()["text"]
-
-
-def grade(school, **rules):
-    due_at = timezone.now() + timedelta(days=1)
-    schedule = graded_items.grade(school, Line("exercise", "echo"), due_at=due_at)
-    QuizSchedule.objects.filter(pk=schedule.pk).update(**rules)
-    return schedule
 
 
 @pytest.fixture
@@ -91,82 +84,72 @@ def school(taught, alice, bob):
     return taught(alice, bob)
 
 
+@pytest.fixture
+def exam(school, lesson_source):
+    revisions.take_file(lesson_source(extra=quiz_of(question())))
+    return scheduling.set_quiz(school, Quiz.objects.get(), rules={}, points=Decimal(4))
+
+
+def hand_in(user, files):
+    """Writes the whole exam."""
+    begin(user)
+    submit(holder(user), files)
+    attempt = user.attempts.get()
+    lifecycle.submit(attempt.pk, user, attempt.submit_key, {})
+
+
 @pytest.mark.quick
-def test_a_submission_reaches_the_gradebook_and_uses_an_attempt(school, alice):
-    grade(school, attempts_max=2)
-    hers = holder(alice)
-    assert "used 1 of 2 attempts" in submit(hers, {"node.py": WRONG.encode()})
-    assert "Your receipt is" in submit(hers)
-    assert "You have made 2 of 2 attempts" in submit(hers)
-    for queue in ("grading", "sandbox", "grading"):
+def test_a_submission_reaches_the_gradebook_as_homework(school, alice):
+    due_at, hers = timezone.now() + timedelta(days=1), holder(alice)
+    graded_items.grade(school, Line("exercise", "echo"), due_at=due_at)
+    for source in (WRONG, RIGHT):
+        assert "counts for your homework in Systems" in submit(hers, {"node.py": source.encode()})
+    for queue in ("sandbox", "grading"):
         work_off(queue)
     assert list(grid.build_grid(school).rows[0].points) == [100]
-    assert [one.source for one in Version.objects.reverse()][-2:] == [WRONG, RIGHT]
+    assert [one.source for one in Version.objects.filter(item=None).reverse()] == [WRONG, RIGHT]
 
 
-def test_a_repeated_submission_uses_no_second_attempt(school, alice, bob):
-    grade(school, attempts_max=2)
-    hers, key = holder(alice), uuid.uuid4()
-    first = submit(hers, key=key)
-    assert "used 1 of 2" in first and submit(hers, key=key) == first
-    assert "as bob" in submit(holder(bob), key=key)
-    assert "used 2 of 2" in submit(hers)
-
-
-def test_a_refused_submission_begins_no_attempt(school, alice, as_user):
-    grade(school)
-    assert "needs a new UUID" in submit(holder(alice), key="7")
-    assert "receipt" not in submit(holder(alice), {})
+def test_a_refused_submission_saves_nothing(alice, as_user):
+    assert "Saved" not in submit(holder(alice), {})
+    assert "maelstrom --bin 'python3 a.py'" in submit(holder(alice), {"a.py": b"input()"})
     assert "does not know this token" in submit(as_user(alice))
-    assert not Attempt.objects.exists()
+    assert not Version.objects.exists()
 
 
-@pytest.mark.parametrize("is_begun", [False, True])
-def test_a_submission_counts_as_of_its_arrival(school, alice, monkeypatch, is_begun):
-    grade(school, grace_s=0)
+def test_an_answer_counts_as_of_its_arrival(exam, alice, monkeypatch):
     hers, closed_at = holder(alice), timezone.now() - timedelta(seconds=30)
-    if is_begun:
-        begin(alice)
-        Attempt.objects.update(started_at=closed_at - timedelta(hours=1))
-    QuizSchedule.objects.update(opens_at=None, due_at=closed_at, closes_at=closed_at)
+    begin(alice)
+    Attempt.objects.update(started_at=closed_at - timedelta(hours=1), deadline_at=closed_at)
+    QuizSchedule.objects.update(closes_at=closed_at)
     monkeypatch.setattr(arrivals, "measure_wait", lambda: timedelta(seconds=200))
-    assert "Your receipt is" in submit(hers)
-    attempt = Attempt.objects.get()
-    assert attempt.started_at <= attempt.submitted_at < closed_at
-    assert ResponseEvent.objects.get(kind="final").answer["source"] == RIGHT
-    monkeypatch.setattr(arrivals, "measure_wait", lambda: timedelta(seconds=20))
-    assert "The assignment is closed" in submit(hers)
+    assert "Saved as your answer" in submit(hers)
+    assert Attempt.objects.get().items.get().draft == {"source": RIGHT}
 
 
-def test_after_the_deadline_code_is_kept_as_a_late_answer_and_earns_nothing(school, as_user, alice):
-    schedule, hers = grade(school), holder(alice)
+def test_after_the_deadline_code_is_kept_as_a_late_answer_and_earns_nothing(exam, as_user, alice):
     editor = begin(alice)
-    graded_items.move(schedule, due_at=timezone.now() - timedelta(minutes=5))
+    closed = {"closes_at": timezone.now() - timedelta(minutes=5)}
+    scheduling.change(exam, rules=closed, points=Decimal(4), weight=Decimal(1))
     assert "does not count" in upload(as_user(alice), module(), editor)
     answers = dict(ResponseEvent.objects.values_list("kind", "answer"))
     assert answers["final"] is None and "package main" in answers["late"]["source"]
     assert modules.list_needed(alice) == {StoredModule.objects.get().digest}
-    assert "The assignment is closed" in submit(hers) and not Submission.objects.exists()
-    assert "earns no mark" in submit(hers, to="practice")
 
 
 def test_where_nothing_is_graded_a_submission_is_practice(alice):
-    assert "earns no mark" in submit(holder(alice))
+    assert "homework" not in submit(holder(alice))
     work_off("sandbox")
     assert Achievement.objects.get().user == alice and not Attempt.objects.exists()
 
 
-def test_a_student_chooses_between_assignments_and_a_quiz_stays_open(school, alice, lesson_source):
-    revisions.take_file(lesson_source(extra=quiz_of(question())))
-    quiz, hers = Quiz.objects.get(), holder(alice)
-    scheduling.set_quiz(school, quiz, rules={}, points=Decimal(4), weight=Decimal(1))
-    attempt = lifecycle.begin(alice, quiz, school)
-    grade(school)
-    choices = re.findall(r"--to (\S+)", submit(hers))
-    assert len(choices) == 3 and Attempt.objects.count() == 1
-    assert "still open" in submit(hers, to=choices[1])
-    assert attempt.items.get().draft == {"source": RIGHT}
-    assert Attempt.objects.get().state == "in_progress"
+def test_a_submission_answers_an_exam_in_progress_which_stays_open(exam, alice):
+    hers = holder(alice)
+    begin(alice)
+    assert len(re.findall(r"--to (\S+)", submit(hers, to="elsewhere"))) == 2
+    assert "still open" in submit(hers)
+    attempt = Attempt.objects.get()
+    assert (attempt.items.get().draft, attempt.state) == ({"source": RIGHT}, "in_progress")
 
 
 @pytest.mark.quick
@@ -195,15 +178,14 @@ def test_a_token_ends_with_the_password_and_the_account_and_guests_get_none(as_u
     assert "Sign up first" in as_user(new_guest()).post("/accounts/tokens/").text
 
 
-def test_a_token_only_submits_and_only_for_its_owner(school, as_user, alice, bob):
-    grade(school)
+def test_a_token_only_submits_and_only_for_its_owner(exam, as_user, alice, bob):
     hers = holder(alice)
     editor, path = begin(alice), f"{PAGE}hand-in/upload/"
     save(as_user(alice), "# mine", editor)
     for page in (editor, f"{editor}versions/", "/accounts/tokens/", "/accounts/data/", path):
         assert hers.get(page).status_code in (302, 404, 405), page
     assert hers.post("/accounts/tokens/").status_code == 403
-    assert "as bob" in submit(holder(bob))
+    assert "Saved as version 1" in submit(holder(bob))
     assert as_user(alice).post(path, form_of(PYTHON)).status_code == 401
     assert Attempt.objects.get(user=alice).items.get().draft == {"source": "# mine"}
 
@@ -213,8 +195,7 @@ def send_practice(client, files=PYTHON):
     return client.post(f"{PAGE}hand-in/upload/", fields).json()
 
 
-def test_a_token_reads_only_its_owners_practice_and_only_by_choice(school, as_user, alice, bob):
-    grade(school)
+def test_a_token_reads_only_its_owners_practice_and_only_by_choice(exam, as_user, alice, bob):
     as_user(alice).post("/accounts/tokens/")
     as_user(alice).post("/accounts/tokens/", {"reads_practice": "on"})
     assert [token.reads_practice for token in Token.objects.all()] == [False, True]
@@ -246,12 +227,6 @@ def test_a_starter_names_the_site_and_is_the_same_for_everybody(client, as_user,
     assert files == download(client) and {"echo/main.go", "echo/exercise.py"} < files.keys()
     assert json.loads(files["echo/exercise.json"])["site"] == "http://testserver/"
     assert client.get(f"{PAGE}starter/?language=cobol").status_code == 404
-
-
-def test_a_program_that_reads_stdin_uses_no_attempt(school, alice):
-    grade(school)
-    assert "maelstrom --bin 'python3 a.py'" in submit(holder(alice), {"a.py": b"input()"})
-    assert not Attempt.objects.exists()
 
 
 def test_only_an_account_or_a_token_may_send_a_large_body(as_user, alice):
@@ -301,12 +276,11 @@ def test_a_module_runs_for_its_owner_only(as_user, alice, bob):
 
 
 def test_old_modules_go_unless_they_are_an_answer_or_the_current_code(
-    school, as_user, alice, monkeypatch
+    exam, as_user, alice, monkeypatch
 ):
     monkeypatch.setattr(modules, "RECENT", 1)
-    grade(school)
     hers = as_user(alice)
-    submit(holder(alice), module("answer"))
+    hand_in(alice, module("answer"))
     Version.objects.all().delete()
     upload(hers, module("current"), "/exercises/counter/")
     for number in range(3):
@@ -319,25 +293,22 @@ def test_old_modules_go_unless_they_are_an_answer_or_the_current_code(
 
 @pytest.mark.parametrize(("is_copied", "expected"), [("source", 1), ("module", 1), ("nothing", 0)])
 def test_modules_are_similar_by_their_source_or_by_their_bytes(
-    school, alice, bob, is_copied, expected
+    exam, alice, bob, is_copied, expected
 ):
-    grade(school)
     source = "".join(f"func f() {{ return a {a} b {b} c }}\n" for a in "+-*%&" for b in "<>|^")
     disguised = source.replace("a ", "x /* mine */ ").replace("\n", " // # it's new\n")
-    submit(holder(alice), module("a", source))
+    hand_in(alice, module("a", source))
     copies = {"source": module("b", disguised), "module": module("a"), "nothing": module("b")}
-    submit(holder(bob), copies[is_copied])
+    hand_in(bob, copies[is_copied])
     likes = similarity.alike([Attempt.objects.get(user=alice)])
     assert [like.percent for some in likes.values() for like in some] == [100] * expected
 
 
-def test_modules_and_tokens_are_exported_and_only_an_answer_outlives_the_account(school, alice):
-    grade(school)
-    hers = holder(alice)
-    submit(hers, module("answer"))
-    submit(hers, module("practice"), to="practice")
+def test_modules_and_tokens_are_exported_and_only_an_answer_outlives_the_account(exam, alice):
+    hand_in(alice, module("answer"))
+    submit(holder(alice), module("practice"))
     text = "".join(export.pieces(alice))
-    file, token = json.loads(text), Token.objects.get()
+    file, token = json.loads(text), Token.objects.first()
     assert base64.b64decode(file["modules"][1]["wasm_base64"]).endswith(b"practice")
     assert file["tokens"][0]["name"] == "laptop" and token.digest not in text
     erasure.erase(alice.pk, "asked")

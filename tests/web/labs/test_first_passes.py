@@ -42,7 +42,7 @@ def test_the_first_pass_stays_when_the_design_changes_or_goes(as_user, alice, bo
 
 
 def test_meeting_only_the_open_scenarios_is_no_pass(as_user, alice, monkeypatch):
-    monkeypatch.setattr("academy.studio.briefs.why_embargoed", lambda user, slug: "It is graded.")
+    monkeypatch.setattr("academy.studio.briefs.why_limited", lambda user, slug: "It is graded.")
     hers = as_user(alice)
     decide(hers, drawn(hers, brief="shop"), PASSED)
     assert not passes.list_passed(alice)

@@ -1,4 +1,4 @@
-"""A student's shop: how a design gets through the chapters, and what is withheld on the way."""
+"""A student's shop: how a design gets through the chapters."""
 
 import json
 import re
@@ -13,7 +13,6 @@ from msgspec.structs import replace
 from academy.accounts import guests
 from academy.planning.terms import label_material
 from academy.quiz_management import graded_items, public_solutions
-from academy.quizzes.models import QuizSchedule
 from academy.studio import drafts
 from academy.studio.chapters import shops
 from academy.studio.chapters.changes import list_changes
@@ -22,8 +21,6 @@ from labs.catalog.studio.design import Change, changed, plain
 from labs.studio import library
 from labs.studio.shop import list_chapters, make_start, read_solution
 from lessons.content.route_lines import Line
-from lessons.publishing import revisions
-from tests.quiz_source import quiz_of
 from tests.studio_cases import EARLIER_VERDICT, drawing, judge_all, pass_brief, send
 
 pytestmark = pytest.mark.django_db
@@ -69,11 +66,6 @@ def read_starts(page):
 
 def list_parts(design):
     return {box["part"] for box in design["boxes"]}
-
-
-def grade(school, slug):
-    due = timezone.now() + timedelta(days=7)
-    return graded_items.grade(school, Line("brief", slug), due_at=due)
 
 
 @pytest.mark.quick
@@ -212,47 +204,12 @@ def test_a_guest_who_logs_in_loses_no_chapter(hers, alice, as_user):
     assert "Two machines." in hers.get(DOCUMENT).text
 
 
-def test_a_graded_chapter_withholds_our_designs_of_it_and_of_later_ones(hers, alice, taught):
-    schedule = grade(taught(alice), "shop-1")
-    for slug in ("shop-0", "shop-3"):
-        pass_chapter(alice, slug, library.reference("shop-0"))
-    assert "Another design" in hers.get("/studio/shop/shop-0/compare/").text
-    addresses = ["/studio/shop/shop-3/compare/", "/studio/briefs/shop-3/", DOCUMENT]
-    addresses.append(later := begin(hers, "shop-2"))
-    assert read_starts(hers.get(later))["ours"] is None
-    for address in addresses:
-        page = hers.get(address)
-        assert page.status_code == 200
-        assert not re.search(r'"part": "cache"|Remove Cache', page.text), address
-
-    QuizSchedule.objects.filter(pk=schedule.pk).update(closes_at=timezone.now(), due_at=None)
-    assert "cache" in list_parts(read_starts(hers.get(later))["ours"])
+def test_a_chapter_that_is_homework_withholds_none_of_our_designs(hers, alice, taught):
+    due_at = timezone.now() + timedelta(days=7)
+    graded_items.grade(taught(alice), Line("brief", "shop-1"), due_at=due_at)
+    pass_chapter(alice, "shop-3")
+    assert "cache" in list_parts(read_starts(hers.get(begin(hers, "shop-2")))["ours"])
     assert "Another design" in hers.get("/studio/shop/shop-3/compare/").text
-
-
-def test_a_chapter_in_a_quiz_for_marks_withholds_ours_from_everybody(
-    client, lesson_source, taught, alice
-):
-    question = ":::{question} q-shop\n:type: design\n:points: 1\n:concepts: majority\n"
-    question += ":brief: shop-1\nRepair it.\n:::\n"
-    lesson = revisions.take_file(lesson_source(extra=quiz_of(question)))[0]
-    assert "cache" in list_parts(read_board(client.get("/studio/briefs/shop-2/")))
-    quiz = next(one for one in lesson.quizzes.all() if "q-shop" in one.uids)
-    QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice))
-    assert "cache" not in list_parts(read_board(client.get("/studio/briefs/shop-2/")))
-
-
-def test_a_graded_attempt_starts_from_the_students_own_shop(hers, alice, taught):
-    school = taught(alice)
-    grade(school, "shop-1")
-    schedule = grade(school, "shop-2")
-    pass_chapter(alice, "shop-0")
-    address = f"/quizzes/{schedule.quiz.name}/begin/"
-    page = hers.post(address, {"class": school.pk}, follow=True)
-    assert "Test my shop" in page.text and "Review and submit" in page.text
-    answer = Design.objects.get().item.draft
-    assert answer == read_board(page) and "cache" not in list_parts(answer)
-    assert HER_NAME in [box["name"] for box in answer["boxes"]]
 
 
 def test_a_plan_calls_a_chapter_a_chapter():

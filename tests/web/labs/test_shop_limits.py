@@ -5,10 +5,8 @@ from datetime import timedelta
 
 import pytest
 from django.db.models import F
-from django.utils import timezone
 
 from academy.judging import requests
-from academy.quiz_management import graded_items
 from academy.studio import jobs, judgements
 from academy.studio.limits import surveys
 from academy.studio.models import FirstPass, Judgement
@@ -20,7 +18,6 @@ from labs.studio import library
 from labs.studio.incidents.files import Setting, configure
 from labs.studio.ladder import list_chapters
 from labs.studio.search.landmarks import read_landmarks
-from lessons.content.route_lines import Line
 from tests.studio_cases import EARLIER_VERDICT, drawn, judge_all, pass_brief
 
 pytestmark = pytest.mark.django_db
@@ -109,14 +106,9 @@ def test_nobody_gets_limits_without_a_pass_or_watches_those_of_another(hers, as_
     assert as_user(bob).get("/studio/shop/bank/limits/").status_code == 404
 
 
-def test_our_points_are_withheld_while_it_is_graded_and_all_under_embargo(
-    hers, alice, taught, monkeypatch
-):
-    school = taught(alice)
-    graded_items.grade(school, Line("brief", "shop-0"), due_at=timezone.now() + timedelta(days=7))
-    page = find_limits(hers)
-    assert list_points(page) == [("latest", "231")] and "cheaper" not in page
-    monkeypatch.setattr("academy.studio.briefs.why_embargoed", lambda user, slug: "It is graded.")
+def test_the_limits_are_closed_during_an_exam(hers, alice, monkeypatch):
+    find_limits(hers)
+    monkeypatch.setattr("academy.studio.briefs.why_limited", lambda user, slug: "It is graded.")
     watch = f"{LIMITS}{Judgement.objects.get().pk}/watch/"
     assert hers.get(LIMITS).url == hers.post(watch, {"day": "healthy"}).url == "/studio/shop/"
     assert surveys.find_latest(alice, plain(OURS)) is None

@@ -1,7 +1,6 @@
 """A night at a student's own shop, from the search to the repair, and who may see what."""
 
 import json
-from datetime import timedelta
 from functools import cache
 
 import pytest
@@ -16,7 +15,6 @@ from academy.oncall import console, forms
 from academy.oncall.models import Night, Shift
 from academy.oncall.nights.histories import read_history
 from academy.privacy import export
-from academy.quiz_management import graded_items
 from academy.studio import jobs
 from academy.studio.models import FirstPass, Judgement
 from labs.catalog.studio.design import plain
@@ -238,16 +236,10 @@ def test_a_stranger_gets_nothing(hers, bob, as_user, client):
         assert {one.status_code for one in posts} == {404}
 
 
-def test_our_shop_stands_in_unless_its_chapter_is_graded(alice, as_user, taught):
+def test_our_shop_stands_in_until_the_student_has_their_own(alice, as_user):
     hers = as_user(alice)
     night = search(hers)
     assert night.is_ours and night.drawing == plain(DESIGN)
-    due_at = timezone.now() + timedelta(days=3)
-    graded_items.grade(taught(alice), Line("brief", "shop-5"), due_at=due_at)
-    assert hers.get(night.shift.get_absolute_url()).status_code == 404
-    page = hers.get(NIGHTS).text
-    assert "withheld" in page and "<studio-board" not in page
-    assert search(hers) == night
     pass_brief(alice, "shop-6", drawing=plain(DESIGN))
     assert not search(hers).is_ours
 

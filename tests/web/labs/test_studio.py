@@ -3,7 +3,6 @@
 import json
 import re
 from datetime import timedelta
-from decimal import Decimal
 from importlib import import_module
 
 import pytest
@@ -16,8 +15,7 @@ from academy.accounts import guests
 from academy.classes.models import Membership
 from academy.jobs import worker
 from academy.jobs.models import Job
-from academy.quiz_management import scheduling
-from academy.quizzes.models import QuizSchedule
+from academy.quiz_management import graded_items
 from academy.runtime.log_masking import masked
 from academy.studio import drafts, estimates, files, jobs, judgements, passes, urls
 from academy.studio.models import Design, Exhibit, Judgement
@@ -30,7 +28,6 @@ from labs.runs import files as run_files
 from labs.studio import library
 from labs.studio.verdict import modernise
 from lessons.content.route_lines import Line
-from lessons.item_bank import task_quizzes
 from lessons.publishing import revisions
 from tests.exercise_cases import play
 from tests.quiz_source import quiz_of
@@ -440,14 +437,13 @@ def test_a_link_shows_the_verdict_while_it_is_that_of_the_drawing(hers, client):
     assert "<dd>25 %</dd>" not in client.get(link).text
 
 
-@pytest.mark.parametrize(("slug", "graded"), [("shop", "shop"), ("shop-3", "shop-1")])
-def test_no_remedy_is_given_while_the_brief_is_graded(hers, taught, alice, slug, graded):
-    url = drawn(hers, brief=slug)
+def test_a_remedy_in_ones_own_homework_asks_first(hers, taught, alice):
+    url = drawn(hers, brief="shop")
     hers.post(f"{url}judge/")
     Judgement.objects.update(state="done", verdict=EARLIER_VERDICT)
-    quiz = task_quizzes.publish_quiz(Line("brief", graded))
-    scheduling.set_quiz(taught(alice), quiz, rules={}, points=Decimal(4), weight=Decimal(1))
-    assert "Suggest a remedy" not in hers.post(f"{url}judge/", {"advise": 1}).text
+    due_at = timezone.now() + timedelta(days=1)
+    graded_items.grade(taught(alice), Line("brief", "shop"), due_at=due_at)
+    assert "for half the mark" in hers.post(f"{url}judge/", {"advise": 1}).text
     assert not Judgement.objects.exclude(design=None).get().is_open
-    QuizSchedule.objects.update(closes_at=timezone.now() - timedelta(days=1))
-    assert "Suggest a remedy" in hers.get(url).text
+    hers.post(f"{url}judge/", {"advise": 1, "sure": 1})
+    assert Judgement.objects.exclude(design=None).get().is_open

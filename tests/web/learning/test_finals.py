@@ -130,12 +130,13 @@ def test_a_retake_is_offered_only_once_the_final_is_marked(hers):
     assert "Retake the self-test" in hers.get(END).text
 
 
-def test_an_embargo_hides_questions_and_their_marks(hers, taught):
+def test_ones_own_exam_hides_its_questions_and_their_marks(hers, alice, taught):
     take_final(hers, route="own")
-    running = begin(hers, "own")
-    QuizSchedule.objects.create(quiz=Quiz.objects.get(name="fixed"), school_class=taught())
-    assert "How many votes" not in hers.get(f"/attempts/{running.pk}/").text
-    hers.post(f"/attempts/{running.pk}/abandon/")
+    exam = QuizSchedule.objects.create(
+        quiz=Quiz.objects.get(name="fixed"), school_class=taught(alice)
+    )
+    assert hers.get(f"{END}?route=own").context["report"]
+    lifecycle.begin(alice, exam.quiz, exam.school_class)
     assert begin(hers, "own") is None
     assert hers.get(f"{END}?route=own").context["report"] is None
 
@@ -215,21 +216,21 @@ def test_a_link_of_an_earlier_release_stays_as_it_is(hers, alice, monkeypatch):
     )
     assert alice.username not in page and "hidden-scenario" not in page
     assert stranger.post(f"{link}run/").status_code == 404
-    monkeypatch.setattr(views, "why_private", lambda user, slug: "A class takes it.")
+    monkeypatch.setattr(views, "why_limited", lambda user, slug: "A class takes it.")
     assert "Orders" not in stranger.get(link).text
     assert link in hers.get("/path/share/").text
     hers.post(f"{END}revoke/", {"key": old.key})
     assert stranger.get(link).status_code == 404
 
 
-def test_a_graded_design_appears_when_its_assignment_has_closed(hers, alice, taught):
+def test_the_design_of_an_exam_appears_with_its_mark(hers, alice, taught):
     quiz, school = publish_quiz(Line("brief", "shop")), taught(alice)
     QuizSchedule.objects.create(quiz=quiz, school_class=school)
     attempt = lifecycle.begin(alice, quiz, school)
     lifecycle.submit(attempt.pk, alice, attempt.submit_key, {})
     accept_design(alice, kind="mark", item=attempt.items.get())
     assert take_final(hers).design is None
-    QuizSchedule.objects.update(closes_at=timezone.now() - timedelta(hours=1))
+    QuizSchedule.objects.update(released_at=timezone.now())
     assert "Your design: A shop" in hers.get(END).text
 
 

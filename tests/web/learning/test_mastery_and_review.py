@@ -122,15 +122,10 @@ def test_a_visitor_is_led_through_the_course_as_a_guest(client, quiz, long_quiz)
     assert "Everything on your route is done" in client.get("/").text
 
 
-def test_a_quiz_under_embargo_is_due_for_its_class_and_passed_over_by_others(
-    as_user, alice, bob, quiz, taught
-):
+def test_an_exam_is_due_only_for_its_class(as_user, alice, bob, quiz, taught):
     schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice))
     assert "Due in Systems" in as_user(alice).get("/").text
-    stranger = as_user(bob)
-    stranger.post("/lessons/9.1/read/")
-    assert next_of(stranger) == "/lessons/9.2/"
-    assert "Systems" not in stranger.get("/").text
+    assert "Systems" not in as_user(bob).get("/").text
     hand_in(lifecycle.begin(alice, quiz, schedule.school_class))
     assert "Due in Systems" not in as_user(alice).get("/").text
 
@@ -209,8 +204,7 @@ def test_a_challenge_and_an_exercise_count_for_mastery(alice, lesson_source):
 
 @pytest.mark.quick
 def test_a_mark_that_is_not_released_does_not_show_in_mastery(alice, quiz, taught):
-    rules = {"score_when": "never"}
-    schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice), **rules)
+    schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice))
     hand_in(lifecycle.begin(alice, quiz, schedule.school_class))
     assert levels(alice) == {}
 
@@ -353,13 +347,11 @@ def test_an_answer_that_was_corrected_after_a_check_comes_back_the_next_day(alic
     assert due(alice) == {"q-votes"}
 
 
-@pytest.mark.parametrize("own_class", [True, False])
-def test_a_review_leaves_out_a_quiz_that_is_taken_for_marks(alice, bob, quiz, taught, own_class):
-    """Her own class has released the keys; another class imposes an embargo."""
+def test_a_review_leaves_out_only_ones_own_open_homework(alice, bob, quiz, taught):
     practise(alice, quiz, days_ago=9)
-    school_class = taught(alice if own_class else bob)
-    released_at = timezone.now() if own_class else None
-    QuizSchedule.objects.create(quiz=quiz, school_class=school_class, released_at=released_at)
+    QuizSchedule.objects.create(quiz=quiz, school_class=taught(bob), is_homework=True)
+    assert due(alice) == {"q-votes"}
+    QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice), is_homework=True)
     with pytest.raises(Refused):
         reviews.begin(alice)
     QuizSchedule.objects.update(closes_at=timezone.now() - DAY)
@@ -375,20 +367,15 @@ def test_a_review_leaves_out_a_closed_quiz_until_it_is_graded(alice, quiz, taugh
     assert due(alice) == set()
 
 
-def test_a_review_that_was_begun_tells_nothing_about_a_quiz_that_is_set_later(
-    as_user, alice, quiz, long_quiz, taught
-):
+def test_a_review_that_was_begun_tells_nothing_during_an_exam(alice, quiz, long_quiz, taught):
     practise(alice, quiz, days_ago=9)
     practise(alice, long_quiz, days_ago=5)
     review = reviews.begin(alice)
     assert review.quiz == quiz
     schedule = QuizSchedule.objects.create(quiz=long_quiz, school_class=taught(alice))
-    page = as_user(alice).get(f"/attempts/{review.pk}/").text
-    assert "paused" in page and "How many votes" not in page
-    QuizSchedule.objects.update(released_at=timezone.now())
-    assert visibility.why_no_feedback(review, policy.now()) == ""
+    assert visibility.why_no_feedback(review) == ""
     lifecycle.begin(alice, long_quiz, schedule.school_class)
-    assert visibility.why_no_feedback(review, policy.now()) == visibility.HAND_IN_FIRST
+    assert visibility.why_no_feedback(review) == visibility.HAND_IN_FIRST
 
 
 def test_a_review_belongs_to_its_student(as_user, client, alice, bob, quiz):
@@ -468,18 +455,18 @@ def test_a_retry_never_discards_the_answers_of_a_review(as_user, alice, quiz, lo
     assert Attempt.objects.get(is_review=True, state="in_progress").items.count() == 1
 
 
-@pytest.mark.parametrize("obstacle", ["unreleased mark", "open in her class", "embargo"])
-def test_a_retry_gives_nothing_away(as_user, alice, bob, quiz, taught, obstacle):
-    if obstacle == "embargo":
+@pytest.mark.parametrize("obstacle", ["unreleased mark", "open in her class", "homework"])
+def test_a_retry_gives_nothing_away(as_user, alice, quiz, taught, obstacle):
+    if obstacle == "homework":
         attempt = lifecycle.begin(alice, quiz)
         retry = get_one_wrong(attempt)
-        QuizSchedule.objects.create(quiz=quiz, school_class=taught(bob))
+        QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice), is_homework=True)
     else:
-        rules = {"score_when": "never"} if obstacle == "unreleased mark" else {}
+        rules = {} if obstacle == "unreleased mark" else {"results": "at_once"}
         schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice), **rules)
         attempt = lifecycle.begin(alice, quiz, schedule.school_class)
         retry = get_one_wrong(attempt)
-        if rules:
+        if not rules:
             QuizSchedule.objects.update(closes_at=timezone.now() - DAY)
     assert "Retry" not in as_user(alice).get(f"/attempts/{attempt.pk}/").text
     assert "no wrong answers that you can" in as_user(alice).post(retry, follow=True).text

@@ -16,7 +16,6 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, QuizSchedule
-from academy.quizzes.models.schedules import When
 from lessons.concepts import coverage
 from lessons.concepts.passages import PassageFinder
 from lessons.content import concepts, topics
@@ -24,7 +23,7 @@ from lessons.content.concepts import Concept
 from lessons.content.text import parse
 from lessons.content.topics import Topic
 from lessons.item_bank import question_store
-from lessons.models import Audience, Lesson, Question, QuestionVersion, Quiz
+from lessons.models import Audience, Lesson, Question, Quiz
 from lessons.progress import tracking
 from lessons.publishing import revisions
 from lessons.routes import files
@@ -198,16 +197,13 @@ def test_a_topic_has_only_what_its_reader_may_read(course, client, as_user, taug
     assert list_asked(begin_review(hers)) == ["q-inline"]
 
 
-def test_an_embargo_keeps_questions_out_of_a_topic(course, client, taught, bob):
-    school = taught(bob)
-    QuestionVersion.objects.update(has_fixed_key=True)  # a puzzle with variants needs no embargo
-    for name in ("check-9-1", "riddle", "here"):
-        QuizSchedule.objects.create(quiz=Quiz.objects.get(name=name), school_class=school)
+def test_a_topic_leaves_out_private_questions(course, client):
+    Question.objects.exclude(uid="q-term").update(is_private=True)
     assert "riddle" not in client.get(TOPIC).text
     assert list_asked(begin_review(client)) == ["q-term"]
 
     client.logout()
-    QuizSchedule.objects.create(quiz=Quiz.objects.get(name="check-9-2"), school_class=school)
+    Question.objects.update(is_private=True)
     assert "Review this topic" not in client.get(TOPIC).text
     users = User.objects.count()
     assert client.post(REVIEW).url == TOPIC
@@ -351,8 +347,9 @@ def test_a_result_links_its_wrong_answers_without_a_query_for_each(course, as_us
 
 def test_a_result_has_no_passage_before_its_feedback(course, as_user, taught, alice):
     school, quiz = taught(alice), Quiz.objects.get(name="check-9-2")
-    shown = dict.fromkeys(("feedback_when", "key_when"), When.NEVER)
-    QuizSchedule.objects.create(quiz=quiz, school_class=school, **shown)
+    QuizSchedule.objects.create(
+        quiz=quiz, school_class=school, released_at=timezone.now(), omitted=["q-term"]
+    )
     attempt = lifecycle.begin(alice, quiz, school)
     lifecycle.submit(attempt.pk, alice, attempt.submit_key, {})
     marks.grade_answers(attempt.pk, one_replay=False)

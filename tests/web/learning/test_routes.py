@@ -14,7 +14,6 @@ from academy.accounts.models import User
 from academy.exercises.models import Achievement
 from academy.learning.models import RouteChoice
 from academy.learning.paths import Path
-from academy.quizzes.models import QuizSchedule
 from labs.exercises import registry
 from labs.runs import known_labs
 from labs.studio import library
@@ -23,7 +22,7 @@ from lessons.content.concepts import Concept
 from lessons.content.route_lines import Line
 from lessons.content.text import parse
 from lessons.course import modules
-from lessons.models import Lesson, Quiz, SectionRead
+from lessons.models import Lesson, Question, Quiz, SectionRead
 from lessons.progress import tracking
 from lessons.publishing import revisions
 from lessons.routes import checks, files
@@ -99,8 +98,9 @@ def test_next_is_at_the_top_of_a_result(as_user, alice, lessons):
 
 
 @pytest.mark.quick
-def test_next_passes_over_a_quiz_under_embargo(client, bob, taught, lessons):
-    QuizSchedule.objects.create(quiz=Quiz.objects.get(name="check-9-1"), school_class=taught(bob))
+def test_next_passes_over_a_private_quiz(client, lessons):
+    Quiz.objects.filter(name="check-9-1").update(is_exam=True)
+    Question.objects.update(is_private=True)
     assert next_on(client, FIRST[0]) == FIRST[2]
     assert find_links(client.get(FIRST[2]).text, "prev") == [FIRST[0]]
 

@@ -75,7 +75,7 @@ def test_another_design_is_shown_without_its_hidden_scenarios(hers, alice, monke
     link = share(hers, "designs")
     assert "My bank" in Client().get(link).text
     assert "hidden-scenario" not in str(SharedReport.objects.get().content)
-    monkeypatch.setattr("academy.studio.briefs.why_embargoed", lambda user, slug: "For marks.")
+    monkeypatch.setattr("academy.studio.briefs.why_limited", lambda user, slug: "For marks.")
     assert "My bank" not in Client().get(link).text + hers.get(CHOICES).text
 
 

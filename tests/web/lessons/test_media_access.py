@@ -61,23 +61,18 @@ def test_files_are_public_while_their_lesson_is(publish, client, as_user, alice,
 
 def test_an_exams_files_follow_the_attempt(publish, taught, client, as_user, alice, bob):
     exam, school, hers = publish(EXAM), taught(alice, bob), as_user(alice)
-    set_for_class(school, exam, feedback_when="never", key_when="never")
+    set_for_class(school, exam)
     assert seen(client) == seen(hers) == {"prose"}
     lifecycle.begin(alice, exam, school)
     assert seen(hers) == {"prose", *ASKED}
     publish("\n")
     take_quiz(alice, exam, school)
     assert seen(hers) == {"prose"}, "it is not released"
-    QuizSchedule.objects.update(released_at=timezone.now())
+    QuizSchedule.objects.update(released_at=timezone.now(), omitted=sorted(exam.uids))
     assert seen(hers) == {"prose", *ASKED}
-    QuizSchedule.objects.update(feedback_when="at_once")
-    assert seen(hers) == {"prose", "chosen", *ASKED}
-    QuizSchedule.objects.update(key_when="at_once")
+    QuizSchedule.objects.update(omitted=[])
     assert seen(hers) == EVERY - {"unused"}
     assert seen(as_user(bob)) == {"prose"}
-    QuizSchedule.objects.update(closes_at=timezone.now())
-    set_for_class(taught(name="Other"), publish(EXAM))
-    assert seen(hers) == {"prose"}, "another class is taking the exam"
 
 
 def test_only_the_staff_of_a_class_that_has_set_the_exam_see_it(publish, taught, as_user, bob):
@@ -91,12 +86,12 @@ def test_only_the_staff_of_a_class_that_has_set_the_exam_see_it(publish, taught,
     assert seen(as_user(bob)) == EVERY - {"unused"}
 
 
-def test_practice_keeps_its_files_except_under_embargo(publish, taught, client, as_user, alice):
+def test_practice_keeps_its_files_until_it_is_private(publish, client, as_user, alice):
     quiz, hers = publish(PRACTICE), as_user(alice)
     lifecycle.begin(alice, quiz)
     publish(quiz_of(VOTES))
     assert (seen(client), seen(hers)) == ({"prose"}, EVERY - {"unused"})
-    set_for_class(taught(), publish(PRACTICE))
+    publish(EXAM)
     assert seen(client) == seen(hers) == {"prose"}
 
 

@@ -97,12 +97,16 @@ def essay(lms, course, ines, clock):
 
 @pytest.fixture
 def set_quiz(course, lesson_source):
-    """Sets a quiz of one question for the class, and returns its column."""
+    """Sets a quiz of one question for the class, and returns its column. Without `results`, it
+    shows its marks at once.
+    """
     revisions.take_file(lesson_source(extra=quiz_of(VOTES)))
 
     def make(points=10, **rules):
         worth = {"points": Decimal(points), "weight": Decimal(1)}
         quiz = Quiz.objects.get(name="check-9-1")
+        if "results" not in rules:
+            rules["marks_released_at"] = timezone.now()
         scheduling.set_quiz(course.school_class, quiz, rules=rules, **worth)
         return course.school_class.columns.get(schedule__quiz=quiz)
 

@@ -77,19 +77,21 @@ def copy_class(course, instructor, **options):
 
 
 def test_a_quizs_grade_goes_out_only_when_it_is_released(lms, set_quiz, committed):
-    column = set_quiz(score_when="due", due_at=timezone.now() + datetime.timedelta(days=1))
+    column = set_quiz(results="closed", closes_at=timezone.now() + datetime.timedelta(days=1))
     open_quiz_link(lms)
     committed(lambda: hand_in(column, "jane", "a"))
     assert (lms.scores, Score.objects.get().state) == ({}, "held")
     assert Score.objects.get().points is None
-    QuizSchedule.objects.update(due_at=policy.now())  # as if the day had passed
+    QuizSchedule.objects.update(
+        closes_at=policy.now() - datetime.timedelta(minutes=1)
+    )  # as if the day had passed
     committed(tasks.sweep_grades)
     assert lms.grade(QUIZ, "u-jane") == (0, 10)
     assert ("POST", "/items") not in lms.requests
 
 
 def test_an_exams_grade_goes_out_with_its_marks(lms, set_quiz, committed, as_user, instructor):
-    column = set_quiz(holds_results=True)
+    column = set_quiz(results="release")
     open_quiz_link(lms)
     committed(lambda: hand_in(column, "jane", "a"))
     QuizSchedule.objects.update(closes_at=policy.now())
@@ -104,7 +106,7 @@ def test_an_exams_grade_goes_out_with_its_marks(lms, set_quiz, committed, as_use
 def test_next_term_gets_no_connection_and_archiving_sends_the_last_grades(
     lms, course, set_quiz, committed, instructor
 ):
-    column = set_quiz(score_when="closed")
+    column = set_quiz(results="closed")
     open_quiz_link(lms)
     committed(decide(column, "jane", 7), after_s=0)
     assert lms.scores == {}

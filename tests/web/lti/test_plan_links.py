@@ -19,7 +19,7 @@ def term(course):
     """Three weeks from today, with a graded exercise and a lab in the second."""
     made = editing.start(course.school_class, None, timezone.now().date(), 3)
     editing.add(course.school_class, made.weeks[1].pk, ["exercise:echo", "lab:raft"])
-    editing.set_status(course.school_class, "exercise:echo", "graded")
+    editing.set_status(course.school_class, "exercise:echo", "homework")
     return made
 
 

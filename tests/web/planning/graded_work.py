@@ -6,6 +6,7 @@ from bs4 import BeautifulSoup
 from django.utils import timezone
 
 from academy.planning.models import Plan, Week
+from academy.planning.terms import GRADED
 
 
 def start_plan(school):
@@ -20,7 +21,7 @@ def start_plan(school):
 def read_home(client):
     page = BeautifulSoup(client.get("/").text, "html.parser")
     row = page.select_one(".path-card .work-list li")
-    chips = [chip.text for chip in row.select(".work-chip") if chip.text != "graded"]
+    chips = [chip.text for chip in row.select(".work-chip") if chip.text not in GRADED]
     words = chips or ["done"] * ("done" in row["class"])
     return ", ".join(words + ["due next"] * bool(page.select(".work-graded li")))
 

@@ -43,7 +43,7 @@ def paper(school):
     """It was written yesterday."""
     end = timezone.now() - DAY
     dates = {"opens_at": end - DAY, "due_at": end, "closes_at": end}
-    return rule_cases.set_exam(school, mode="paper", holds_results=True, attempts_max=1, **dates)
+    return rule_cases.set_exam(school, mode="paper", results="release", attempts_max=1, **dates)
 
 
 @pytest.fixture
@@ -116,7 +116,7 @@ def test_a_paper_is_done_with_any_total_and_missed_only_after_the_release(
     assert not ines.get(f"/classes/{paper.school_class_id}/progress/").context["progress"].behind
     assert read_cell(paper, bob) == "undecided"
     steps.release(ines, paper, "marks", sure=1)
-    assert (read(alice), read(bob)) == (("done", "done"), ("missed", "overdue"))
+    assert (read(alice), read(bob)) == (("done", "done"), ("missed", "missed"))
     assert read_cell(paper, bob) == 0
 
 
@@ -161,7 +161,7 @@ def test_a_make_up_on_paper_waits_for_its_own_mark_or_the_next_release(
     assert outbox.load_cells(column.school_class, [column])[bob.pk, column.pk].points is None
     assert "Release marks again" in ines.get(results).text
     steps.release(ines, paper, step)
-    assert (read(bob), read_grades(his, paper)) == (("missed", "overdue"), "0 of 100 missing")
+    assert (read(bob), read_grades(his, paper)) == (("missed", "missed"), "0 of 100 missing")
     assert outbox.load_cells(column.school_class, [column])[bob.pk, column.pk].points == 0
     assert "Release marks again" not in ines.get(results).text
 
@@ -219,14 +219,14 @@ def test_a_mark_by_hand_is_done_whatever_its_value(
     school, ines, instructor, read, alice, bob, kind
 ):
     if kind == "exam":
-        schedule = rule_cases.set_exam(school, holds_results=True)
+        schedule = rule_cases.set_exam(school, results="release")
     else:
         editing.add(school, school.plan.weeks.last().pk, ["exercise:echo"])
-        editing.set_status(school, ["exercise:echo"], "graded")
+        editing.set_status(school, ["exercise:echo"], "homework")
         schedule = school.quiz_schedules.get()
     end = timezone.now() - DAY
     school.quiz_schedules.update(opens_at=None, due_at=end, closes_at=end)
-    assert read(alice) == ("missed", "overdue")
+    assert read(alice) == ("missed", "missed")
     steps.decide_cell(ines, schedule, alice, "override", points=0)
     imported = [(bob.pk, schedule.column, schedule.column.points)]
     bulk.override_cells(school, imported, actor=instructor, reason="Imported.")
@@ -251,7 +251,7 @@ def test_a_make_up_is_due_next_although_the_student_has_sat(school, ines, read, 
 
 def test_next_passes_over_excused_work(school, instructor, alice):
     editing.add(school, school.plan.weeks.last().pk, ["page:9.1/first", "exercise:echo"])
-    editing.set_status(school, ["exercise:echo"], "graded")
+    editing.set_status(school, ["exercise:echo"], "homework")
     school.quiz_schedules.update(opens_at=None)
     page = Path(alice).steps[0].line
     assert Path(alice).find_turn(page).next.name == "echo"

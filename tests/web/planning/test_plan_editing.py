@@ -15,6 +15,7 @@ import pytest
 from django.db import connection
 from django.http import QueryDict
 from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -193,7 +194,8 @@ def test_what_cannot_be_done_is_refused_with_the_reason(ines, taught):
         ("The course has no", "add", ["date:" + "x" * 121], {"week": week}),
         ("has that already", "add", [QUIZ], {"week": week}),
         ("Select at least one", "optional", [], {}),
-        ("can be graded", "graded", ["page:9.1/a"], {}),
+        ("can be homework", "homework", ["page:9.1/a"], {}),
+        ("what students cannot practise", "exam", [QUIZ], {}),
         ("This is not a date", "first-day", [], {"first_day": "soon"}),
         ("Nothing was changed", "?", [], {}),
     ]:
@@ -206,7 +208,7 @@ def test_what_cannot_be_done_is_refused_with_the_reason(ines, taught):
 
 def test_a_graded_item_has_a_schedule_that_moves_with_it(ines, alice, monkeypatch):
     editing.add(ines.school, ines.week(0), ["exercise:echo"])
-    assert "1 item cannot be graded" in ines.do("graded", "exercise:echo", "page:9.1/a")
+    assert "1 item cannot be homework" in ines.do("homework", "exercise:echo", "page:9.1/a")
     assert ines.school.quiz_schedules.get().due_at == berlin(3, 22)
     ines.do("move", "exercise:echo", week=ines.week(2))
     schedule = ines.school.quiz_schedules.get()
@@ -215,11 +217,30 @@ def test_a_graded_item_has_a_schedule_that_moves_with_it(ines, alice, monkeypatc
     monkeypatch.setattr(policy, "now", lambda: berlin(3, 24))
     assert "would be due in the past" in ines.do("move", "exercise:echo", week=ines.week(0))
     assert ines.school.quiz_schedules.get().due_at == berlin(4, 5)
-    assert "due in the past" in ines.do("graded", QUIZ)
+    assert "due in the past" in ines.do("homework", QUIZ)
     assert "due in the past" in ines.edit("exercise:echo", due_at="2037-03-23T08:00")
     ines.do("optional", "exercise:echo")
     assert not ines.school.quiz_schedules.exists()
     assert (ines.term.find("exercise:echo").status, ines.term.weeks[2].minutes) == ("optional", 3)
+
+
+def test_homework_and_exam_say_what_they_mean_wherever_work_is_set(ines):
+    homework, exam = "Practice with a due date", "Asks what practice cannot show"
+    listed = f"/classes/{ines.school.pk}/quizzes/"
+    for address in (ines.url, f"{ines.url}item/?key={QUIZ}", listed):
+        shown = ines.client.get(address).text
+        assert homework in shown and exam in shown
+    assert homework in ines.client.get(f"{listed}set/").text
+    for address in (f"{listed}set/?kind=exam", reverse("exams:new", args=[ines.school.pk])):
+        assert exam in ines.client.get(address).text
+
+
+def test_an_exam_that_was_made_optional_becomes_an_exam_again(ines, instructor, bob):
+    schedule = set_quiz(ines.school, due_at=berlin(3, 20))
+    scheduling.override(schedule, bob, actor=instructor, reason="Ill", due_at=berlin(3, 27))
+    for status in ("optional", "exam"):
+        ines.edit(QUIZ, status=status)
+    assert ines.term.find(QUIZ).schedule == schedule
 
 
 def test_an_exam_waits_until_it_is_graded_and_then_for_its_week(ines, alice):
@@ -227,9 +248,10 @@ def test_an_exam_waits_until_it_is_graded_and_then_for_its_week(ines, alice):
     revisions.take_file(write_lesson("9.4", a=exam))
     offered = ines.client.get(f"{ines.url}add/?week={ines.week(2)}").context["groups"]
     assert "quiz:final" in [offer.key for group in offered for offer in group.offers]
-    assert "only once it is graded" in ines.do("add", "quiz:final", week=ines.week(2))
+    assert "private until you make it an exam" in ines.do("add", "quiz:final", week=ines.week(2))
     assert terms.list_terms(alice)[0].find("quiz:final") is None
-    ines.do("graded", "quiz:final", QUIZ)
+    ines.do("exam", "quiz:final")
+    ines.do("homework", QUIZ)
     [term] = terms.list_terms(alice)
     assert [term.find(key).opens_at for key in ("quiz:final", QUIZ)] == [berlin(3, 30, 0, 0), None]
 
@@ -264,7 +286,7 @@ def test_a_holiday_moves_later_deadlines_and_keeps_their_time_of_day(ines, eveni
 
 def test_the_items_of_a_removed_week_join_its_neighbour(ines):
     editing.add(ines.school, ines.week(2), ["exercise:echo"])
-    ines.do("graded", QUIZ, "exercise:echo")
+    ines.do("homework", QUIZ, "exercise:echo")
     ines.do("insert-week")
     ines.do("remove-week", week=ines.week(0))
     assert ines.list_weeks()[0] == "9.1/a check-9-1 9.1/b 9.1/c 9.2/a 9.2/b 9.2/c"
@@ -296,7 +318,7 @@ def test_a_section_has_its_own_dates_also_once_the_item_is_graded(ines, evening,
     ines.edit(QUIZ, due_at="2037-03-23T09:00")
     ines.edit(QUIZ, f"&section={evening.pk}", due_at="2037-03-24T09:00")
     expected = [berlin(3, 24, 9, 0), berlin(3, 23, 9, 0)]
-    for status in ("required", "graded", "optional"):
+    for status in ("required", "homework", "optional"):
         ines.edit(QUIZ, status=status)
         assert ines.term.find(QUIZ).status == status
         assert [find_due(alice, QUIZ), find_due(bob, QUIZ)] == expected
@@ -361,7 +383,7 @@ def test_a_warning_names_a_prerequisite_that_is_missing_or_late(ines, monkeypatc
 
 def test_a_copy_for_next_term_has_the_plan(ines, evening, instructor):
     editing.add(ines.school, ines.week(2), ["exercise:echo"])
-    ines.do("graded", "exercise:echo")
+    ines.do("homework", "exercise:echo")
     ines.do("optional", "page:9.3/a")
     ines.edit("page:9.2/b", due_at="2037-03-25T12:00")
     ines.edit("page:9.2/b", f"&section={evening.pk}", due_at="2037-03-26T12:00")
@@ -408,7 +430,7 @@ def test_postponing_the_class_does_not_reopen_a_section(ines, evening, alice, mo
 def test_leaving_a_section_reopens_nothing_and_shows_no_key(
     ines, evening, instructor, alice, monkeypatch, action
 ):
-    schedule = set_quiz(ines.school, **close_on(berlin(3, 19)))
+    schedule = set_quiz(ines.school, results="closed", **close_on(berlin(3, 19)))
     section_dates.change(schedule, evening, close_on(berlin(3, 17)))
     scheduling.override(schedule, alice, actor=instructor, reason="Ill", attempts_max=5)
     monkeypatch.setattr(policy, "now", lambda: berlin(3, 18))
@@ -438,7 +460,7 @@ def test_no_change_to_the_term_reopens_closed_work(ines, evening, alice, bob, mo
     monkeypatch.setattr(policy, "now", lambda: now)
     keys = [QUIZ, "quiz:labs-9-1", "exercise:echo"]
     editing.add(school, ines.week(1), keys)
-    editing.set_status(school, keys, "graded")
+    editing.set_status(school, keys, "homework")
     for schedule in school.quiz_schedules.all():
         own = close_on(berlin(3, 17) + timedelta(days=dice.randrange(18)))
         section_dates.change(schedule, evening, own)

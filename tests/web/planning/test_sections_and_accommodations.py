@@ -22,7 +22,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt
-from academy.quizzes.schedules import embargoes, policy, rule_warnings, visibility
+from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
 from lessons.models import Quiz
 from lessons.publishing import revisions
@@ -91,7 +91,7 @@ def scheduled(school, lesson_source):
 
 @pytest.mark.quick
 def test_a_section_takes_a_quiz_at_its_own_time(ines, school, evening, scheduled, alice, bob):
-    schedule = scheduled(closes_at=ahead(hours=-1))
+    schedule = scheduled(closes_at=ahead(hours=-1), results="closed")
     address = f"/classes/{school.pk}/sections/{evening.pk}/quizzes/{schedule.pk}/"
     assert "needs one too" in ines.post(address, dates("", "", "")).content.decode()
     typed = dates("", "", f"{ahead(days=2):%Y-%m-%d}T12:00")
@@ -102,13 +102,12 @@ def test_a_section_takes_a_quiz_at_its_own_time(ines, school, evening, scheduled
         lifecycle.begin(bob, schedule.quiz, school)
     # Bob's quiz has closed, but he must not be able to tell Alice the answers.
     assert not policy.for_user(schedule, bob).shows("key", ahead())
-    assert policy.for_user(schedule, bob).keys_at == closes + datetime.timedelta(
+    assert policy.for_user(schedule, bob).solutions_at == closes + datetime.timedelta(
         seconds=schedule.grace_s
     )
-    assert embargoes.of(schedule.quiz.uids, bob, ahead()).until == closes
     assert [one.deadline for one in list_agendas(Path(alice))[0].assignments] == [closes]
     ines.post(address, {"do": "back"})
-    assert Attempt.objects.get().is_over and not embargoes.schedules(ahead())
+    assert Attempt.objects.get().is_over and policy.for_user(schedule, bob).shows("key", ahead())
 
 
 def test_late_penalties_follow_a_student_from_section_to_section(school, evening, scheduled, bob):
@@ -357,39 +356,14 @@ def test_a_date_that_lands_in_a_clock_change(days, due, expected):
     assert [at.astimezone(BERLIN).isoformat(" ", "minutes") for at in moved] == expected
 
 
-def test_students_of_an_archived_class_keep_marks_and_feedback_unless_they_repeat_it(
-    as_user, school, scheduled, instructor, alice, bob
+def test_students_of_an_archived_class_keep_their_results_while_its_copy_runs(
+    as_user, school, scheduled, instructor, alice
 ):
-    schedule = scheduled(score_when="closed", feedback_when="closed")
-    hers, his = handed_in(alice, schedule), handed_in(bob, schedule)
+    hers = handed_in(alice, scheduled(results="closed"))
     today = {"opens_on": ahead(days=-1).date(), "time_zone": "UTC"}
-    made = copies.copy(school, instructor, name="Next", archive=True, **today)
-    members.enrol(made, bob, JoinMethod.CODE)
+    copies.copy(school, instructor, name="Next", archive=True, **today)
     assert "100 of 100" in page(as_user(alice).get(f"/classes/{school.pk}/marks/"))
     assert FEEDBACK in page(as_user(alice).get(reverse("quizzes:attempt", args=[hers.pk])))
-    assert not visibility.disclose_attempt(Attempt.objects.get(pk=hers.pk), ahead())["key"]
-    assert FEEDBACK not in page(as_user(bob).get(reverse("quizzes:attempt", args=[his.pk])))
-
-
-@pytest.mark.parametrize(
-    ("opens_in", "closes_in", "is_exam", "is_shown"),
-    [(-1, 1, False, False), (-1, None, True, False), (1, 2, True, False), (1, 2, False, True)],
-)
-def test_a_former_student_cannot_pass_on_what_the_next_class_is_being_asked(
-    as_user, school, scheduled, instructor, alice, opens_in, closes_in, is_exam, is_shown
-):
-    hers = handed_in(alice, scheduled())
-    Attempt.objects.update(started_at=ahead(days=-100))
-    today = {"opens_on": ahead(days=-2).date(), "time_zone": "UTC"}
-    again = copies.copy(school, instructor, name="Next", archive=True, **today).quiz_schedules
-    again.update(opens_at=ahead(days=opens_in), closes_at=closes_in and ahead(days=closes_in))
-    Quiz.objects.update(is_exam=is_exam)
-    client, address = as_user(alice), reverse("quizzes:attempt", args=[hers.pk])
-    seen = page(client.get(address))
-    assert (FEEDBACK in seen, "How many votes" in seen) == (is_shown, is_shown)
-    assert "100 of 100" in page(client.get(f"/classes/{school.pk}/marks/"))
-    again.update(opens_at=ahead(days=-2), closes_at=ahead(days=-1))
-    assert FEEDBACK in page(client.get(address))
 
 
 def test_a_copy_has_only_dates_that_were_previewed(ines, school, scheduled):

@@ -136,7 +136,7 @@ def test_a_skip_changes_one_class_and_is_undone(school, taught, staff, as_user, 
 @pytest.mark.parametrize("choice", ["keep", "remove"])
 def test_a_skip_asks_about_graded_work(taught, staff, choice):
     school = plan(taught(), *PAGES, QUIZ)
-    editing.set_status(school, QUIZ, "graded")
+    editing.set_status(school, QUIZ, "homework")
     counted = school.columns.filter(removed_at=None)
     assert "This page has graded work" in act(staff, school, "skip", "9.1/b").text
     assert list_keys(school) == [*PAGES, QUIZ]
@@ -152,7 +152,7 @@ def test_a_skip_names_the_graded_work_that_needs_the_page(taught, staff):
     quiz = quiz_of(VOTES.replace("majority", "stripes"))
     revisions.take_file(write_lesson("9.1", a=concept, b=quiz))
     school = plan(taught(), "lesson:9.1", QUIZ)
-    editing.set_status(school, QUIZ, "graded")
+    editing.set_status(school, QUIZ, "homework")
     assert "needs what the page teaches" in act(staff, school, "skip", "9.1/a").text
 
 

@@ -5,10 +5,11 @@ from datetime import UTC, date, datetime, timedelta
 from random import Random
 
 import pytest
+from django.urls import reverse
 
 from academy.class_progress import standings
 from academy.classes import members, sections
-from academy.classes.models import Membership
+from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import grid, undecided
 from academy.gradebook.models import KeptGrades
 from academy.learning.agendas import find_agenda, group_work, list_graded_next
@@ -19,7 +20,7 @@ from academy.planning.prerequisites import list_prerequisites
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
-from academy.quizzes.marking import marks
+from academy.quizzes.models.schedules import FixedKeys
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from lessons.concepts import own_concepts
@@ -27,6 +28,7 @@ from lessons.content.concepts import Concept
 from lessons.models import Audience, Lesson
 from lessons.publishing import revisions
 from lessons.routes import files
+from tests.job_cases import work_off
 from tests.quiz_source import TRIPS, VOTES, quiz_of
 from tests.tiers import repeats
 from tests.web.learning.small_course import make_route, write_lesson
@@ -62,10 +64,11 @@ def school(taught, alice, bob, monkeypatch, travel):
     term = editing.start(made, ROUTE, FIRST_DAY, 3)
     assert term.find(VARIED).status == "optional"  # it is no step of the route
     editing.add(made, term.weeks[2].pk, [EXAM])
-    editing.set_status(made, [FIXED, VARIED, EXAM], "graded")
-    attempt = lifecycle.begin(alice, find_schedule(made, FIXED).quiz, made)
+    editing.set_status(made, [FIXED, VARIED], "homework")
+    editing.set_status(made, EXAM, "exam")
+    attempt = lifecycle.begin(alice, find_schedule(made, FIXED).quiz)
     lifecycle.submit(attempt.pk, alice, attempt.submit_key, {1: Sent(answer="b", base_rev=0)})
-    marks.grade(attempt.pk)
+    work_off("grading")
     travel(march(17))
     Membership.objects.filter(user=bob).update(agreed_at=march(16))
     return made
@@ -123,7 +126,12 @@ def test_progress_agrees_with_the_gradebook_about_a_late_start(school, instructo
     def read_quiz():
         [standing] = standings.load(school, [Membership.objects.get(user=bob)]).standings
         [state] = [state for entry, state in standing.tallies[0].rows if entry.schedule]
-        return state, standing.overdue, len(list_overdue(school, bob)), list_totals(school)["bob"]
+        return (
+            state,
+            standing.missed + standing.overdue,
+            len(list_overdue(school, bob)),
+            list_totals(school)["bob"],
+        )
 
     Membership.objects.update(progress_notice_at=march(16))
     assert read_quiz() == ("joined-late", 6, 6, None)
@@ -132,10 +140,13 @@ def test_progress_agrees_with_the_gradebook_about_a_late_start(school, instructo
     else:
         [group] = undecided.list_groups(school)
         undecided.decide_group(school, group.digest, "zero", actor=instructor)
-    assert read_quiz() == ("overdue", 8, 8, 0)
+    assert read_quiz() == ("missed", 8, 8, 0)
 
 
 def test_catching_up_reopens_work_but_excuses_released_keys(school, ines, instructor, alice, bob):
+    exams = school.quiz_schedules.filter(is_homework=True)
+    exams.filter(quiz__name="fixed").update(fixed_keys=FixedKeys.QUICK)
+    exams.update(is_homework=False, results="closed", attempts_max=1)
     fixed, varied = find_schedule(school, FIXED), find_schedule(school, VARIED)
     scheduling.override(varied, bob, actor=instructor, reason="More tries", attempts_max=5)
     assert ines.get(locate_form(bob)).text.count("Its keys are released") == 1
@@ -200,8 +211,8 @@ def test_undo_brings_items_back_with_their_dates_rules_and_marks(school, ines, t
 def test_an_exam_gets_one_timed_attempt_and_its_own_category(school):
     exam, quiz = find_schedule(school, EXAM), find_schedule(school, FIXED)
     assert (exam.attempts_max, exam.time_limit_s) == (1, 900)
-    assert (quiz.attempts_max, quiz.time_limit_s) == (1, None)
-    assert [str(schedule.column.category) for schedule in (exam, quiz)] == ["Exams", "Quizzes"]
+    assert (quiz.attempts_max, quiz.time_limit_s) == (None, None)
+    assert [str(schedule.column.category) for schedule in (exam, quiz)] == ["Exams", "Homework"]
 
 
 def test_students_see_graded_work_first_and_no_title_that_is_held_back(
@@ -281,7 +292,7 @@ def remove_and_undo(school, dice):
 def grade_again(school, dice):
     editing.set_status(school, FIXED, "required")
     dice.choice([change_plan, change_lesson])(school, dice)
-    editing.set_status(school, FIXED, "graded")
+    editing.set_status(school, FIXED, "homework")
 
 
 @pytest.mark.parametrize("seed", range(repeats(3, 40)))
@@ -316,20 +327,17 @@ def read_days(school):
     return [(day - FIRST_DAY).days for day in (school.opens_on, school.closes_on)]
 
 
-def test_the_days_of_a_class_follow_its_plan(school):
-    school.opens_on, school.closes_on = FIRST_DAY, FIRST_DAY + timedelta(days=22)
-    school.save()
+def test_the_days_of_a_class_come_from_its_plan(school, ines):
+    assert read_days(school) == [0, 20]
     weeks.insert(school, school.plan.weeks.last().pk, is_holiday=True)
-    assert read_days(school) == [0, 29]
+    assert read_days(school) == [0, 27]
     weeks.remove(school, school.plan.weeks.get(is_holiday=True).pk)
     weeks.move_first_day(school, FIRST_DAY + timedelta(days=7))
-    assert read_days(school) == [7, 29]
+    assert read_days(school) == [7, 27]
     editing.start(school, ROUTE, FIRST_DAY + timedelta(days=70), 4)
-    assert read_days(school) == [70, 99]
-    school.opens_on, school.closes_on = (FIRST_DAY + timedelta(days=n) for n in (140, 168))
-    school.save()
-    weeks.move_first_day(school, school.opens_on)
-    assert read_days(school) == [140, 168]
+    sent = {"name": "Renamed", "time_zone": "UTC", "opens_on": FIRST_DAY, "closes_on": ""}
+    ines.post(f"/classes/{school.pk}/settings/", sent)
+    assert (read_days(school), school.name) == ([70, 97], "Renamed")
 
 
 def test_starting_again_moves_the_deadlines_that_have_not_passed(school, travel):
@@ -349,3 +357,35 @@ def test_an_optional_check_has_no_prerequisite_until_it_is_graded(school, monkey
     assert list_needing() == [FIXED]
     editing.set_status(school, [FIXED, VARIED, EXAM], "optional")
     assert terms.load_term(school).find(FIXED) and list_needing() == []
+
+
+def test_only_an_administrator_withdraws_what_another_class_plans(
+    school, ines, as_user, person, administrator, instructor
+):
+    colleague, lesson = person("jo", is_staff=True), Lesson.objects.get(number="9.2")
+    colleague.groups.set(instructor.groups.all())
+    address = reverse("admin:lessons_lesson_withdraw", args=[lesson.pk])
+    refused = as_user(colleague).post(address, {"base": 1}, follow=True)
+    assert "only an administrator can withdraw it" in refused.text
+    assert "only an administrator" not in ines.get(address).text
+    assert "was withdrawn" not in ines.get(f"/classes/{school.pk}/").text
+    as_user(administrator).post(address, {"base": 1})
+    assert "9.2 Lesson 9.2 was withdrawn" in ines.get(f"/classes/{school.pk}/").text
+
+
+def test_a_copy_asks_about_private_questions_whose_keys_were_released(school, ines, alice):
+    exam, address = find_schedule(school, EXAM), f"/classes/{school.pk}/copy/"
+    attempt = lifecycle.begin(alice, exam.quiz, school)
+    lifecycle.submit(attempt.pk, alice, attempt.submit_key, {})
+
+    def copy(name, choice=""):
+        sent = {"name": name, "opens_on": "2037-10-05", "time_zone": "UTC", "do": "copy"}
+        sent |= {"previewed": "2037-10-05 UTC", f"released-{exam.pk}": choice}
+        said = ines.post(address, sent).text
+        made = SchoolClass.objects.filter(name=name).first()
+        return made.quiz_schedules.filter(quiz=exam.quiz).exists() if made else said
+
+    assert copy("Before the release") is True
+    school.quiz_schedules.filter(pk=exam.pk).update(released_at=march(17))
+    assert "has 1 private question whose answer" in copy("Undecided")
+    assert (copy("Kept", "keep"), copy("Dropped", "drop")) == (True, False)

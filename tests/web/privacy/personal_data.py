@@ -32,6 +32,7 @@ from academy.quizzes.models import (
     Attempt,
     ChallengeAttempt,
     GradeEvent,
+    Help,
     LateFile,
     PolicyOverride,
     QuizSchedule,
@@ -232,6 +233,7 @@ def plant_classes(user, scheduled, alice):
     note(user, done)
     Shift.objects.create(user=user, attempt=done, slug="graded-incident", night={})
     override(user, second, reason="planted-arrangement")
+    Help.objects.create(schedule=first, user=user, subject="planted-help", at=policy.now())
     empty.disclosures.create(user=user, at="2020-02-20T12:00Z")
     second.room_events.create(user=user, kind="began", at=policy.now(), address="192.0.2.1")
     override(user, empty, reason="nothing was taken there")

@@ -1,5 +1,6 @@
 """An archived class is deleted whole, after an export, and nothing else goes with it."""
 
+import json
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -7,6 +8,7 @@ import pytest
 from django.apps import apps
 from django.db import DatabaseError, connection, transaction
 from django.db.models import CASCADE, PROTECT
+from django.utils import timezone
 
 from academy.accounts.models import User
 from academy.audit.models import Entry
@@ -22,13 +24,17 @@ from academy.mail.models import Message
 from academy.planning.models import Plan
 from academy.privacy import erasure, personal_data
 from academy.privacy.class_deletion import deletion, export
-from academy.quizzes.models import AnswerFile, Attempt, LateFile, RegradeRun
+from academy.privacy.export import written
+from academy.quizzes.attempts import lifecycle
+from academy.quizzes.models import AnswerFile, Attempt, Help, LateFile, RegradeRun
 from academy.site.refusals import Refused
 from labs import runs
 from labs.models import Run
 from lessons.models import Quiz
+from tests.grade_cases import read_totals
+from tests.job_cases import work_off
 from tests.login_cases import age_login
-from tests.web.privacy.personal_data import EXPORT, take
+from tests.web.privacy.personal_data import EXPORT, sent, take
 
 pytestmark = pytest.mark.django_db
 # These keys do not cascade, but their rows are deleted along another key.
@@ -112,7 +118,7 @@ def test_a_class_goes_whole_with_one_entry_and_others_keep_theirs(zebra, as_user
     plan = Plan.objects.create(school_class=first, first_day=first.created_at.date())
     plan.items.create(week=plan.weeks.create(position=0), kind="quiz", name="check-9-1")
     gone = [first, own, plan, *plant_unlinked(first), *Run.objects.exclude(for_attempt=None)]
-    gone += [model.objects.get() for model in (AnswerFile, LateFile, StoredModule, Course)]
+    gone += [model.objects.get() for model in (AnswerFile, LateFile, StoredModule, Course, Help)]
     kept = [shared, *plant_unlinked(second), *User.objects.all(), *second.gradebook_events.all()]
     kept += [*Attempt.objects.exclude(school_class=first), *zebra.runs.exclude(name="")]
     members.archive(first)
@@ -133,6 +139,29 @@ def test_a_class_goes_whole_with_one_entry_and_others_keep_theirs(zebra, as_user
     deletion.delete_class(first.pk)  # a double click
     assert Entry.objects.count() == entries + 1
     assert as_user(zebra).post(EXPORT).status_code == 200
+
+
+def test_copied_homework_is_exported_outlives_its_account_and_goes_with_its_class(
+    scheduled, alice, bob
+):
+    schedule, _ = scheduled(alice, bob, is_homework=True, released_at=None)
+    school = schedule.school_class
+    for user in (alice, bob):
+        attempt = lifecycle.begin(user, schedule.quiz)
+        lifecycle.submit(attempt.pk, user, attempt.submit_key, sent(attempt, {"q-votes": "b"}))
+        Help.objects.create(schedule=schedule, user=user, subject="q-word ", at=timezone.now())
+    work_off("grading")
+    with written(alice) as file:
+        told = json.load(file)
+    assert [one["subject"] for one in told["homework_help"]] == ["q-word "]
+    assert [one["finalize_reason"] for one in told["attempts"]].count("copied") == 1
+    totals = read_totals(school)
+    erasure.erase(alice.pk, "test")
+    assert (alice.attempts.get().is_copy, Help.objects.get().user) == (True, bob)
+    assert read_totals(school) == totals and all(totals)
+    delete(school)
+    assert (Attempt.objects.get().user, Attempt.objects.get().practice) == (bob, True)
+    assert not Help.objects.exists() and not list_stored([alice])
 
 
 def test_a_pseudonym_goes_with_the_last_class_that_keeps_it(school, scheduled, alice):

@@ -14,6 +14,7 @@ from django.contrib.sessions.models import Session
 from django.core.management import CommandError, call_command
 from django.db import DatabaseError, connection, transaction
 from django.test import AsyncRequestFactory, Client
+from django.utils import timezone
 
 from academy.accounts import guests
 from academy.accounts.models import User
@@ -270,6 +271,7 @@ MARKERS = {
         "in_progress",
         "abandoned",
     ],
+    "homework_help": ["planted-help"],
     "solutions_shown": ["2020-02-20"],
     "exam_rooms": ["192.0.2.1"],
     "arrangements": ["planted-arrangement"],
@@ -379,21 +381,11 @@ def test_it_is_nobody_elses(as_user, zebra, bob):
 
 
 def test_what_is_not_released_is_not_in_the_file(played, scheduled, alice):
-    schedule, column = scheduled(
-        alice,
-        score_when="released",
-        feedback_when="released",
-        key_when="released",
-        released_at=None,
-    )
+    schedule, column = scheduled(alice, results="release", released_at=None)
     guess = lambda item: item.dealt["options"][0]  # noqa: E731
     attempt = take(alice, schedule, {"q-votes": "b", "q-word": KEY.lower(), "q-predict": guess})
     one = told(alice)["attempts"][0]
-    assert one["withheld"] == ["score", "feedback", "key"]
-    assert all(
-        each["grades"] == [] and "dealt" not in each and "seed" not in each
-        for each in one["questions"]
-    )
+    assert one["withheld"] == ["score", "feedback", "key", "questions"] and not one.get("questions")
     assert told(alice)["marks"] == [
         {"school_class": "Systems", "column": column.title, "withheld": ["log"]}
     ]
@@ -402,7 +394,7 @@ def test_what_is_not_released_is_not_in_the_file(played, scheduled, alice):
     assert "SAID-TO-THE-ANSWER" not in text
     assert measured(attempt) not in text
     assert not any(secret in text for secret in secrets_of(attempt))
-    QuizSchedule.objects.update(score_when="at_once")
+    QuizSchedule.objects.update(released_at=timezone.now(), omitted=sorted(schedule.uids))
     one = told(alice)["attempts"][0]
     assert one["withheld"] == ["feedback", "key"]
     assert [len(each["grades"]) for each in one["questions"]] == [1, 1, 1, 1]
@@ -410,15 +402,10 @@ def test_what_is_not_released_is_not_in_the_file(played, scheduled, alice):
     text = json.dumps(told(alice))
     assert "SAID-TO-THE-ANSWER" not in text
     assert not any(secret in text for secret in secrets_of(attempt))
-    QuizSchedule.objects.update(feedback_when="at_once")
-    text = json.dumps(told(alice))
-    assert "SAID-TO-THE-ANSWER" in text
-    assert measured(attempt) not in text
-    assert not any(secret in text for secret in secrets_of(attempt))
-    QuizSchedule.objects.update(key_when="at_once")
+    QuizSchedule.objects.update(omitted=[])
     text = json.dumps(told(alice))
     assert told(alice)["attempts"][0]["withheld"] == []
-    assert measured(attempt) in text
+    assert "SAID-TO-THE-ANSWER" in text and measured(attempt) in text
     assert all(secret in text for secret in secrets_of(attempt))
 
 
@@ -462,7 +449,7 @@ def test_an_attempt_in_progress_keeps_its_secrets(played, scheduled, alice):
 
 
 def test_what_waits_for_its_mark_shows_no_key_yet(scheduled, alice):
-    schedule, _ = scheduled(alice, key_when="at_once")
+    schedule, _ = scheduled(alice, released_at=timezone.now())
     attempt = take(alice, schedule, {}, grade=False)
     assert told(alice)["attempts"][0]["withheld"] == ["score", "feedback", "key"]
     assert attempt.seed not in json.dumps(told(alice))
