@@ -86,11 +86,11 @@ def test_only_the_teaching_pages_are_served(as_user, instructor, path):
 
 def test_links_are_translated_and_markup_is_escaped():
     page = pages.render(
-        "# Title\n\n## Who's here?\n\n[a](quizzes.md#set) [b](../operating/sandbox.md#layers) "
+        "# Title\n\n## Who's here?\n\n[a](homework.md#set) [b](../operating/sandbox.md#layers) "
         "[c](#here) [d](https://example.org/x.md) <script>"
     )
     assert (page.title, page.sections) == ("Title", [("whos-here", "Who's here?")])
     assert page.html.splitlines()[1] == (
-        '<p><a href="/manual/quizzes/#set">a</a> b (<code>docs/operating/sandbox.md</code>) '
+        '<p><a href="/manual/homework/#set">a</a> b (<code>docs/operating/sandbox.md</code>) '
         '<a href="#here">c</a> <a href="https://example.org/x.md">d</a> &lt;script&gt;</p>'
     )
