@@ -2,7 +2,6 @@
 
 import re
 from datetime import datetime, timedelta
-from random import Random
 from zoneinfo import ZoneInfo
 
 from django.core.management import call_command
@@ -14,11 +13,9 @@ from academy.accounts.models import User
 from academy.classes import matching, members
 from academy.classes.models import Invitation, JoinMethod, Membership, SchoolClass
 from academy.insight.simulation.students import Sitting, Student
-from academy.quizzes.models import AttemptItem, QuizSchedule
+from academy.quizzes.models import QuizSchedule
 from academy.sample_class.students import PastSitting
-from lessons.item_bank import question_store
 from lessons.models import Quiz
-from lessons.questions.model import SimulatedStudent
 from tests.browser.people import QUIZ_TITLE
 from tests.lab_page import until
 
@@ -114,6 +111,7 @@ def set_homework(instructor):
     expect(instructor.item(QUIZ_TITLE)).to_contain_text("homework")
     instructor.choose(QUIZ_TITLE, "Points and late work")
     instructor.choose("More settings")
+    instructor.fill({"Closes": f"{day(FIRST_DAY + 22)}T23:59"})
     instructor.sees("Points for late work")
     instructor.fill(
         {
@@ -226,13 +224,6 @@ def give_an_extension(instructor):
     instructor.choose("Save")
 
 
-def find_right_answer(item):
-    question = question_store.load_question(item.question_version, item.dealt)
-    student = SimulatedStudent(knows=True, dice=Random(1), likes=lambda choice: 1)
-    kind = question_store.get_question_type(question)
-    return kind.simulated_answer(question, item.dealt, student)
-
-
 class RecentSitting(PastSitting):
     begins = Sitting.begins
 
@@ -242,11 +233,9 @@ def do_the_homework(student):
     student.choose(QUIZ_TITLE)
     student.sees("Agreed extension")
     student.choose("Start the homework")
-    boxes = student.page.get_by_role("main").get_by_role("textbox")
-    expect(boxes).to_have_count(3)
-    answers = ["-1", *map(find_right_answer, AttemptItem.objects.order_by("slot")[1:])]
-    for box, answer in zip(boxes.all(), answers, strict=True):
-        box.fill(answer)
+    student.page.get_by_role("main").get_by_role("textbox").fill("-1")
+    for choice in ("and Chen", "A copy of it near the visitors"):
+        student.page.get_by_role("radio", name=choice).check()
     student.choose("Submit")
     expect(student.page.locator(".mark")).to_contain_text(re.compile("6[67]"), timeout=30_000)
     student.sees("Your best result is 66.67 %")
