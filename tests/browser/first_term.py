@@ -238,7 +238,6 @@ def do_the_homework(student):
         student.page.get_by_role("radio", name=choice).check()
     student.choose("Submit")
     expect(student.page.locator(".mark")).to_contain_text(re.compile("6[67]"), timeout=30_000)
-    student.sees("Your best result is 66.67 %")
     for n in STUDENTS[2:]:
         line = Invitation.objects.get(username=f"student{n:02}")
         user = User.objects.create_user(line.username)

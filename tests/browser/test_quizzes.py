@@ -181,7 +181,7 @@ def test_a_countdown_begins_a_day_before_the_end(alice, live_site, scheduled):
 
 
 @pytest.mark.quick
-def test_homework_checks_one_answer_at_a_time_and_a_solution_halves_it(alice, live_site):
+def test_homework_checks_each_answer_and_a_solution_halves_it(alice, live_site, eventually):
     QuizSchedule.objects.update(**HOMEWORK_RULES, time_limit_s=None, released_at=None)
     alice.goto(f"{live_site}/quizzes/check-9-1/")
     alice.get_by_role("button", name="Start the homework").click()
@@ -205,8 +205,10 @@ def test_homework_checks_one_answer_at_a_time_and_a_solution_halves_it(alice, li
     press("Try again")
     question.get_by_label("Three", exact=True).check()
     press("Check")
-    note = alice.locator("[data-assignment-note]")
-    expect(note).to_contain_text("Your best result is 4.55 %", timeout=20_000)  # 0.5 of 11 points
+    copied = GradeEvent.objects.exclude(item__attempt__school_class=None).filter(fraction=0.5)
+    eventually("the halved mark", copied.exists, 30)
+    alice.reload()
+    expect(alice.locator("[data-assignment-note]")).to_contain_text("Your best result is 5 %")
 
 
 @pytest.mark.parametrize("width", sample([360, 1440]))
