@@ -247,7 +247,7 @@ def test_only_students_of_the_class_take_its_quiz_and_only_while_it_is_open(
     scheduled, alice, person
 ):
     schedule = scheduled(attempts_max=1)
-    with pytest.raises(Refused, match="not set for you"):
+    with pytest.raises(Refused, match="no exam of yours"):
         lifecycle.begin(person("charlie"), schedule.quiz, schedule.school_class)
     attempt = lifecycle.begin(alice, schedule.quiz, schedule.school_class)
     lifecycle.submit(attempt.pk, alice, attempt.submit_key, {})
@@ -319,19 +319,11 @@ def test_a_decision_by_hand_stands_until_it_is_taken_back(quiz, alice, instructo
         marks.decide(item, "override", actor=instructor, reason=" ", fraction=policy.Decimal(1))
 
 
-def test_nobody_practises_during_an_attempt_or_where_a_class_keeps_the_quiz(scheduled, alice, bob):
-    schedule = scheduled(released_at=timezone.now())
-    lifecycle.begin(bob, schedule.quiz)
+def test_only_a_student_who_is_writing_it_cannot_practise_a_quiz(scheduled, alice, bob):
+    schedule = scheduled()
     lifecycle.begin(alice, schedule.quiz, schedule.school_class)
-    with pytest.raises(Refused, match="Submit your attempt"):
+    with pytest.raises(Refused, match="Submit your exam"):
         lifecycle.begin(alice, schedule.quiz)
-    schedule.released_at = None
-    schedule.save()
-    lifecycle.abandon(lifecycle.in_progress(bob, schedule.quiz, None).pk, bob)
-    with pytest.raises(Refused, match="under embargo"):
-        lifecycle.begin(bob, schedule.quiz)
-    schedule.closes_at = policy.now()
-    schedule.save()
     assert lifecycle.begin(bob, schedule.quiz).practice
 
 

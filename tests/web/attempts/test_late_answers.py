@@ -14,7 +14,7 @@ from django.utils import timezone
 from redis.exceptions import RedisError
 
 from academy.classes import members
-from academy.classes.models import JoinMethod, Membership, Role, SchoolClass
+from academy.classes.models import JoinMethod, Membership, Role
 from academy.gradebook import cell_values, consistency
 from academy.gradebook.models import GradebookEvent
 from academy.quiz_management import late_views, scheduling
@@ -102,11 +102,9 @@ def test_a_hand_in_that_waited_is_not_penalised(held, attempt, monkeypatch):
 
 
 @pytest.mark.parametrize(("waited_s", "grace_s"), [(60, 0), (0, 60), (0, 0)])
-def test_another_classs_embargo_stops_no_upload_that_came_in_time(
-    held, attempt, instructor, as_user, monkeypatch, waited_s, grace_s
+def test_a_sealed_exam_takes_an_upload_that_came_in_time(
+    held, attempt, as_user, monkeypatch, waited_s, grace_s
 ):
-    other = members.open_class(instructor, SchoolClass(name="Evening class"))
-    QuizSchedule.objects.create(quiz=held.quiz, school_class=other)
     Attempt.objects.update(started_at=F("started_at") - timedelta(minutes=5))
     closed_at = policy.now() - timedelta(seconds=30)
     QuizSchedule.objects.filter(pk=held.pk).update(closes_at=closed_at, grace_s=grace_s)

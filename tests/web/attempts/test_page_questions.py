@@ -201,16 +201,14 @@ def test_a_prediction_is_marked_as_shown_although_its_stock_has_grown(publish, c
     assert "Back to the lesson" in replay.text
 
 
-def test_embargoes_and_graded_attempts_hide_a_question(publish, as_user, alice, taught):
+def test_a_question_is_hidden_only_from_those_who_are_writing_it(publish, as_user, alice, taught):
     publish(quiz_of(VOTES, TRIPS), write_inline(":ask: q-votes, q-trips"))
     fixed, varied = (Form(as_user(alice), slot) for slot in (1, 2))
     quiz, school = Quiz.objects.get(name="check-9-1"), taught(alice)
     QuizSchedule.objects.create(quiz=quiz, school_class=school)
-    page = Client().get(PAGE).text
-    assert "How many votes" not in page and "calls take" in page
-    assert "is hidden" in fixed.press(choice="b")
     lifecycle.begin(alice, quiz, school)
-    assert "is hidden" in varied.press(value=1)
+    assert "How many votes" in Client().get(PAGE).text
+    assert "is hidden" in fixed.press(choice="b") and "is hidden" in varied.press(value=1)
     assert Attempt.objects.count() == 1
 
 

@@ -174,7 +174,7 @@ def test_an_unreadable_answer_elsewhere_is_shown_and_not_lost(practice, as_user,
 
 
 @pytest.mark.parametrize("uid", [*WRONG, "q-predict", "q-elect"])
-def test_nothing_is_told_while_a_class_takes_the_question_for_marks(
+def test_nothing_is_told_while_an_exam_asks_the_student_the_question(
     practice, as_user, alice, taught, uid
 ):
     item = item_of(practice, uid)
@@ -183,10 +183,11 @@ def test_nothing_is_told_while_a_class_takes_the_question_for_marks(
         answer = {"value": right_of(item)}
     if uid == "q-elect":
         challenges.verify(item, challenges.begin(item, alice))
-    QuizSchedule.objects.create(quiz=practice.quiz, school_class=taught(alice))
+    exam = QuizSchedule.objects.create(quiz=practice.quiz, school_class=taught(alice))
+    lifecycle.begin(alice, exam.quiz, exam.school_class)
     for how in ({"headers": HTMX}, {}):
         told = check(as_user(alice), item, answer, **how)
-        assert "under embargo" in told
+        assert "Submit your exam first" in told
         assert right not in told and " of 1</b>" not in told and " of 2</b>" not in told
     page = as_user(alice).post(
         f"/attempts/{practice.pk}/{item.slot}/again/", headers={"X-Requested-With": "fetch"}

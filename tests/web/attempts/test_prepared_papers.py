@@ -18,7 +18,6 @@ from academy.site.refusals import Refused
 from lessons.item_bank import dealing, question_store
 from lessons.item_bank.purposes import Purpose, find_purpose
 from lessons.models import PreparedVariant, Question, Quiz
-from lessons.publishing import revisions
 from lessons.questions import registry
 from lessons.questions.model import VARIANT
 from lessons.questions.types import predict
@@ -26,15 +25,16 @@ from tests import quiz_source
 from tests.job_cases import work_off
 from tests.quiz_source import PREDICT, VOTES, WORD, quiz_of
 from tests.web.exams.small_bank import write_sum
+from tests.web.schedules.quiz_steps import publish_as
 
 SUM = write_sum("q-sum")
 DAY = timedelta(days=1)
 
 
 @pytest.fixture
-def publish(db, lesson_source):
+def publish(lesson_source, instructor):
     def publish_quiz(*questions):
-        revisions.take_file(lesson_source(extra=quiz_of(*questions)))
+        publish_as(instructor, lesson_source(extra=quiz_of(*questions)))
         Question.objects.update(secret=uuid.UUID(int=1))
         return Quiz.objects.get()
 

@@ -21,7 +21,7 @@ from academy.quizzes.attempts import challenges, deadlines, lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.marking import interventions, marks, reopening
 from academy.quizzes.models import Attempt, State
-from academy.quizzes.schedules import policy, visibility
+from academy.quizzes.schedules import visibility
 from academy.site.refusals import Refused
 from academy.studio.models import Design
 from lessons.models import Quiz
@@ -78,7 +78,7 @@ def address(held, attempt):
 
 @pytest.mark.quick
 def test_the_student_goes_on_after_the_closing_and_is_not_late(
-    held, ended, alice, bob, instructor, as_user
+    held, ended, alice, instructor, as_user
 ):
     now = timezone.now()
     scheduling.change(held, rules={"due_at": now, "closes_at": now, "late": [[1, 10]]}, **MARKS)
@@ -91,7 +91,7 @@ def test_the_student_goes_on_after_the_closing_and_is_not_late(
     made = Attempt.objects.get(continues=ended)
     assert timedelta(minutes=20) < made.deadline_at - now < timedelta(minutes=25)
     assert 'value="most"' in as_user(alice).get(f"/attempts/{ended.pk}/", follow=True).text
-    assert visibility.why_no_practice(bob, held.quiz, policy.now())
+    assert visibility.why_no_practice(alice, held.quiz)
     deadlines.redate(held)
     assert deadlines.end_together([made.pk]) == []
 
@@ -99,7 +99,7 @@ def test_the_student_goes_on_after_the_closing_and_is_not_late(
     assert points(held) == 2
     assert lifecycle.counted(alice, held.quiz, held.school_class) == 1
     assert ended.receipt.code in as_user(alice).get(f"/attempts/{ended.pk}/").text
-    assert not visibility.why_no_practice(bob, held.quiz, policy.now())
+    assert not visibility.why_no_practice(alice, held.quiz)
     with pytest.raises(Refused, match="attempt 2 counts in its place"):
         interventions.restore(ended.pk, actor=instructor, reason="Both")
 
@@ -197,7 +197,7 @@ def test_runs_code_and_designs_go_along_and_back(running, reopen, alice, instruc
 
 
 def test_a_command_in_a_lab_after_the_key_is_an_answer(held, running, reopen, alice):
-    held = scheduling.change(held, rules={"key_when": "at_once", "fixed_keys": 0}, **MARKS)
+    held = scheduling.change(held, rules={"released_at": timezone.now()}, **MARKS)
     run = challenges.begin(running.items.get(slot=4), alice)
     made = reopen(hand_in(running, {1: "a"}))
     assert standings.load_standing(held, alice).list_exposed_attempts() == []
@@ -205,8 +205,8 @@ def test_a_command_in_a_lab_after_the_key_is_an_answer(held, running, reopen, al
     assert list(dict(standings.load_standing(held, alice).list_exposed_attempts())) == [made]
 
 
-def test_a_new_attempt_after_a_key_that_is_shown_at_once_is_intended(held, ended, alice):
-    rules = {"key_when": "at_once", "attempts_max": 2, "fixed_keys": 0}  # as with variants
+def test_a_new_attempt_after_the_keys_of_other_variants_is_intended(held, ended, alice):
+    rules = {"released_at": timezone.now(), "attempts_max": 2, "fixed_keys": 0}  # as with variants
     held = scheduling.change(held, rules=rules, **MARKS)
     hand_in(lifecycle.begin(alice, held.quiz, held.school_class), {1: "b"})
     assert standings.load_standing(held, alice).list_exposed_attempts() == []

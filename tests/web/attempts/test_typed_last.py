@@ -20,6 +20,7 @@ from lessons.publishing import revisions
 from lessons.questions.types import short_text
 from tests.job_cases import work_off
 from tests.quiz_source import ELECT, LONG, ORDER, WORD, quiz_of
+from tests.web.schedules.quiz_steps import publish_as
 
 JSON = {"Accept": "application/json"}
 
@@ -238,7 +239,7 @@ def test_an_accepted_answer_counts_for_everybody_until_it_is_undone(schedule, de
 def test_a_new_key_leaves_an_accepted_answer_its_mark(schedule, desk, instructor, lesson_source):
     page = hand_in(schedule, "alice", word="quorum")
     decide(desk, plan_acceptance(desk, schedule, "q-word", "quorum"), "apply")
-    revisions.take_file(lesson_source(extra=quiz_of(LONG, WORD.replace("] majority", "] most"))))
+    publish_as(instructor, lesson_source(extra=quiz_of(LONG, WORD.replace("] majority", "] most"))))
     school, question = schedule.school_class, Question.objects.get(uid="q-word")
     assert requests.offered(school) == []
     run = requests.plan(question, school, "new_key", instructor)

@@ -1,11 +1,9 @@
 """Variants and shared questions over time: practice beside an exam, corrections and old tabs."""
 
 import re
-from importlib import import_module
 
 import pytest
 from bs4 import BeautifulSoup
-from django.apps import apps
 from django.test import Client
 
 from academy.gradebook import cell_values
@@ -15,9 +13,7 @@ from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import accepted_answers, marks, mastery
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.regrades import modes, question_changes, requests
-from academy.quizzes.schedules import embargoes, policy
 from academy.site.refusals import Refused
-from lessons.content import course_files
 from lessons.content.text import parse
 from lessons.item_bank import borrowing, dealing, selection
 from lessons.item_bank.dealing import Purpose
@@ -26,7 +22,8 @@ from lessons.publishing import revisions
 from lessons.questions.model import VARIANT
 from lessons.questions.types import ordering
 from tests.job_cases import work_off
-from tests.quiz_source import LONG, ORDER, TRIPS, VOTES, WORD, pooled, quiz_of
+from tests.quiz_source import LONG, ORDER, TRIPS, VOTES, quiz_of
+from tests.web.schedules.quiz_steps import publish_as
 
 CHOICE = """\
 :::{question} q-half
@@ -43,9 +40,9 @@ What is a majority of {{ n }}?
 
 
 @pytest.fixture
-def publish(db, lesson_source):
-    return lambda *blocks, **pick: revisions.take_file(
-        lesson_source(extra=quiz_of(*blocks, **pick))
+def publish(lesson_source, instructor):
+    return lambda *blocks, **pick: publish_as(
+        instructor, lesson_source(extra=quiz_of(*blocks, **pick))
     )
 
 
@@ -119,24 +116,20 @@ def test_practice_and_marks_never_share_a_variant_even_after_an_edit(publish):
     assert len(practice | for_marks) > 25
 
 
-def test_a_graded_quiz_closes_only_its_fixed_keys(publish, school, alice, bob):
+def test_an_exam_deals_other_variants_and_closes_practice_only_to_its_writers(
+    publish, school, alice, bob
+):
     publish(TRIPS, VOTES)
     set_quiz(school)
     graded, practice = Tab(alice, school), Tab(bob)
-    assert (graded.uids, practice.uids) == (["q-trips", "q-votes"], ["q-trips"])
+    assert graded.uids == sorted(practice.uids) == ["q-trips", "q-votes"]
     for tab, purpose in (graded, Purpose.MARKS), (practice, Purpose.PRACTICE):
-        variant = dealing.get_variant_id(tab.attempt.items.first().dealt)
+        variant = dealing.get_variant_id(
+            tab.attempt.items.get(question_version=load_version()).dealt
+        )
         assert dealing.find_purpose(load_version().question, variant) == purpose
-    with pytest.raises(Refused, match="Submit your attempt in class first"):
+    with pytest.raises(Refused, match="Submit your exam first"):
         Tab(alice)
-
-
-def test_an_exam_hides_its_fixed_keys_but_not_its_variants(publish, school):
-    publish(TRIPS, VOTES, LONG)
-    Question.objects.filter(uid="q-long").update(is_private=True)
-    exam = Quiz.objects.create(name="exam", is_exam=True, slots=Quiz.objects.get().slots)
-    set_quiz(school, exam)
-    assert set(embargoes.embargoed(policy.now())) == {"q-long", "q-votes"}
 
 
 def test_an_exam_follows_a_correction_but_not_new_points(publish, school, alice):
@@ -146,30 +139,13 @@ def test_an_exam_follows_a_correction_but_not_new_points(publish, school, alice)
     assert [version.n for version in Tab(alice, school, "exam").versions] == [2, 1]
 
 
-def test_a_quiz_that_was_set_before_the_upgrade_stays_as_it_was(
-    publish, school, alice, monkeypatch
+def test_a_new_scoring_rule_does_not_reach_a_quiz_that_is_set(
+    publish, school, alice, lesson_source
 ):
-    migration = import_module("academy.quizzes.migrations.0020_variants")
-    upgraded = [pooled(block) for block in (TRIPS.replace("q-trips", "q-long"), VOTES, WORD)]
-    for module in migration, course_files:
-        monkeypatch.setattr(module, "built_in_questions", lambda: {"q-long", "q-votes", "q-word"})
-    monkeypatch.setattr(course_files, "read_built_in_text", lambda: "".join(upgraded))
-    publish(pooled(LONG), pooled(VOTES), pick=1)
-    schedule = set_quiz(school)
-    migration.keep_set_quizzes(apps, None)
-    publish(*upgraded, pick=2)
-    assert sorted(map(str, Tab(alice, school).versions)) == ["q-long v1", "q-votes v1"]
-    assert "q-long" in embargoes.embargoed(policy.now())
-    publish(upgraded[0], upgraded[1].replace("Four", "Five"), upgraded[2], pick=2)
-    schedule.refresh_from_db()
-    assert list(schedule.kept_versions) == ["q-long"]
-
-
-def test_a_new_scoring_rule_does_not_reach_a_quiz_that_is_set(publish, school, alice):
     publish(ORDER)
     QuestionVersion.objects.update(rule=ordering.FORMER_RULE, sha256="")
     set_quiz(school)
-    publish(ORDER, VOTES)
+    revisions.take_file(lesson_source(extra=quiz_of(ORDER, VOTES)))
     kept, current = Tab(alice, school).versions[0], load_version("q-order")
     assert kept.rule == ordering.FORMER_RULE != current.rule
     assert question_changes.changes(kept, current) == []
@@ -253,15 +229,6 @@ def test_right_choices_are_one_row_whichever_was_right(publish, taught, person):
         )
     right, *wrong = measures.of_quiz(schedule).questions[0].tables[0].lines
     assert (right.count, right.right, sum(line.count for line in wrong)) == (7, True, 3)
-
-
-def test_paused_practice_leads_to_the_questions_that_stay_open(publish, school, bob):
-    publish(TRIPS, VOTES)
-    tab = Tab(bob)
-    set_quiz(school)
-    assert "you can practise the others now" in tab.client.get(tab.url).text
-    tab.post("abandon/")
-    assert Tab(bob).uids == ["q-trips"]
 
 
 def test_an_accepted_answer_holds_only_for_its_variant(publish, alice):

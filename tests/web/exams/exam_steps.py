@@ -26,8 +26,10 @@ def locate(exam, name="exam"):
     return reverse(f"exams:{name}", args=[exam.school_class_id, exam.pk])
 
 
-def store_alone(uid, owner, **fields):
-    question_store.store_questions(None, [question_store.read_block(write_sum(uid))[0]])
+def store_alone(uid, owner, *, varies=True, **fields):
+    question_store.store_questions(
+        None, [question_store.read_block(write_sum(uid, varies=varies))[0]]
+    )
     alone = {"stands_alone": True, "is_private": True, "owner": owner, "pages": ["9.1/a"]}
     Question.objects.filter(uid=uid).update(**alone | fields)
 

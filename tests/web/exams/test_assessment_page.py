@@ -182,7 +182,7 @@ def test_settings_keep_what_a_form_leaves_out(exam, ines):
     del sent["mode"], sent["networks"]
     assert ines.post(part(schedule, "change"), sent).status_code == 302
     saved = QuizSchedule.objects.get()
-    assert (saved.mode, saved.networks, saved.holds_results) == ("room", ["192.0.2.0/24"], True)
+    assert (saved.mode, saved.networks, saved.results) == ("room", ["192.0.2.0/24"], "release")
     assert saved.due_at == saved.closes_at == schedule.closes_at - HOUR
 
 

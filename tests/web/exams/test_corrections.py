@@ -32,7 +32,7 @@ from academy.quizzes.regrades import (
 from academy.quizzes.schedules.curves import Curve, read_curve
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
-from tests.quiz_source import ESSAY, VOTES, WORD, pooled, quiz_of, write_puzzle
+from tests.quiz_source import ESSAY, VOTES, WORD, keyed, pooled, quiz_of, write_puzzle
 from tests.rule_cases import (
     NODE,
     apply,
@@ -51,6 +51,7 @@ from tests.web.exams.exam_steps import SET, locate, part
 from tests.web.exams.small_bank import publish, write_sum
 from tests.web.learning.small_course import write_lesson
 from tests.web.marking.desk import Desk
+from tests.web.schedules.quiz_steps import publish_as
 
 pytestmark = pytest.mark.django_db
 SUM, OTHER_SUM = (write_sum(uid, varies=False) for uid in ("q-sum", "q-other"))
@@ -393,9 +394,9 @@ def test_an_exam_without_a_question_left_is_copied_as_a_draft(exam, school, desk
     assert SchoolClass.objects.latest("pk").exams.get().slots == []
 
 
-def test_a_key_does_not_overrule_a_later_edit_unasked(exam, school, desk):
+def test_a_key_does_not_overrule_a_later_edit_unasked(exam, school, desk, instructor):
     correct_votes(set_exam(exam))
-    publish(1, VOTES.replace("[x]", "[ ]").replace("[ ] {c}", "[x] {c}"), WORD, SUM)
+    publish_as(instructor, write_lesson("9.1", a=quiz_of(keyed(VOTES, "c"), WORD, SUM)))
     assert "has been edited since" in preview_copy(desk, school).text
     assert not desk.page.select("[name=original]") and not create_copy(desk).rules.exists()
 

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 from django.db import connection
@@ -22,18 +22,18 @@ from academy.quiz_management import exam_names
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules import embargoes
 from academy.site.refusals import Refused
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
 from lessons.item_bank import dealing, question_store
 from lessons.item_bank.selection import Criteria
-from lessons.models import Question, QuestionVersion
+from lessons.models import Question, QuestionVersion, Quiz
 from tests import exercise_cases, studio_cases
 from tests.quiz_source import ELECT, ESSAY, ORDER, PAIRS, VOTES, WHICH, WORD, write_puzzle
 from tests.web.exams.exam_steps import SET, locate, store_alone
 from tests.web.exams.small_bank import publish, publish_small_bank, write_sum
 from tests.web.learning.small_course import make_route
+from tests.web.schedules.quiz_steps import set_for_class
 
 pytestmark = pytest.mark.django_db
 
@@ -93,7 +93,7 @@ def test_a_class_without_a_plan_chooses_pages_and_is_told_what_runs_short(school
     assert "Choose at least one" in ines.post(new, sent).text
     assert ines.post(new, sent | {"pages": "9.9/a"}).status_code == 422
     page = ines.post(new, sent | {"pages": "9.1/a"}, follow=True)
-    assert "<b>25 %</b>" in page.text and "do not fill the time" in page.text
+    assert "can be practised" not in page.text and "do not fill the time" in page.text
     assert "Asked three times or more" in page.text
 
 
@@ -112,21 +112,22 @@ def test_an_exam_of_practical_work_fills_its_hour_and_names_its_public_tasks(
 
     assert "public task" not in add(studio_cases.SLUG, studio_cases.QUESTION)
     page = add("q-code", exercise_cases.question())
-    assert "rehearse a public task" in page and "which brief" not in page
+    assert "practise a public task" in page and "stays unseen" not in page
     text = exercise_cases.question("design", "").replace(":design: ", ":brief: ticket-sale")
     page = add("q-sale", text.replace("q-code", "q-sale"))
-    assert "which brief" in page and "which brief" in ines.get(locate(exam, "set")).text
+    assert "stays unseen" in page and "stays unseen" in ines.get(locate(exam, "set")).text
     assert read(exam).estimated_minutes == 60
     assert "do not fill the time" not in page and "misses the aim" not in page
 
 
-def test_questions_are_pinned_swapped_removed_and_added(exam, ines):
+def test_questions_are_pinned_swapped_removed_and_added(exam, instructor, ines):
+    store_alone("q-2-own", instructor, pages=["9.2/a"])
     edit, (first, second, third) = locate(exam, "edit"), (slot["id"] for slot in exam.slots)
     assert ines.post(edit, {"pin": "q-1-b"}).url.endswith(first)
     ines.post(edit, {"do": "swap", "slot": second})
     ines.post(edit, {"do": "remove", "slot": third})
     assert "no longer in" in ines.post(edit, {"do": "remove", "slot": third}, follow=True).text
-    assert list_pools(exam) == [["q-1-b"], ["q-2-fixed"]]
+    assert list_pools(exam) == [["q-1-b"], ["q-2-own"]]
     results = ines.get(locate(exam, "add"), {"words": "FIXED", "concept": "majority"})
     assert [found.uid for found in results.context["candidates"]] == ["q-1-fixed"]
     for _ in range(2):
@@ -142,12 +143,13 @@ def test_questions_are_pinned_swapped_removed_and_added(exam, ines):
 
 
 def test_a_swap_leaves_no_week_without_a_question(exam, instructor):
+    store_alone("q-2-own", instructor, pages=["9.2/a"])
     editing.pin_question(exam, instructor, "q-1-b")
     slots = read(exam).exam.slots
     for seed in range(40):
         Exam.objects.update(seed=seed, slots=slots, rejected=[])
         editing.swap_slot(Exam.objects.get(), instructor, slots[1]["id"])
-        assert list_pools(exam)[1] == ["q-2-fixed"], seed
+        assert list_pools(exam)[1] == ["q-2-own"], seed
 
 
 def test_only_a_search_finds_own_questions_without_pages(exam, instructor, ines, bob):
@@ -178,7 +180,7 @@ def test_the_plan_warns_of_the_pages_that_an_exam_needs(exam, school, ines, monk
 
 
 def test_draws_neither_repeat_a_question_nor_run_short(taught, instructor, ines):
-    publish(1, write_sum("q-a", "majority, cache-layers"), write_sum("q-b", varies=False))
+    publish(1, write_sum("q-a", "majority, cache-layers"), write_sum("q-b", points=2))
     exam = Exam.objects.create(school_class=taught(), title="Midterm", minutes=5)
     editing.add_draw(exam, instructor, Criteria(concepts=["majority"]))
     assert list_pools(exam) == [["q-a"]]
@@ -238,14 +240,6 @@ def list_linked_pages(client, root):
     return queue
 
 
-def test_publishing_takes_the_fixed_keys_out_of_practice(exam, instructor, ines):
-    store_alone("q-own", instructor)
-    for uid in ("q-1-fixed", "q-own"):
-        editing.add_question(exam, instructor, uid)
-    ines.post(locate(exam, "set"), SET)
-    assert set(embargoes.embargoed(timezone.now())) == {"q-own", "q-1-fixed"}
-
-
 @pytest.mark.quick
 def test_only_the_instructors_of_its_class_see_it(exam, instructor, as_user, person, alice, bob):
     schedule = setting.set_exam(exam, instructor, rules={})
@@ -254,6 +248,7 @@ def test_only_the_instructors_of_its_class_see_it(exam, instructor, as_user, per
     Membership.objects.filter(user=bob).update(role=Role.ASSISTANT)
     other = members.open_class(charlie, SchoolClass(name="His"))
     values = {"pk": exam.school_class_id, "exam_id": exam.pk, "schedule": schedule.pk}
+    values["name"] = "check-9-1"
     for user, status in ((alice, 403), (bob, 403), (charlie, 404)):
         client = as_user(user)
         for route in urls.urlpatterns:
@@ -304,7 +299,7 @@ def test_changing_next_terms_exam_leaves_the_original(exam, school, instructor, 
     copied = copy_class(school).exams.get()
     ines.post(locate(copied, "outline"), {"title": "Final", "minutes": 8, "weeks": "Week 1"})
     changed = read(copied).schedule
-    assert (changed.column.title, changed.time_limit_s, changed.quiz.size) == ("Final", 480, 4)
+    assert (changed.column.title, changed.time_limit_s, changed.quiz.size) == ("Final", 480, 3)
     assert read(exam).schedule.quiz.slots == original.quiz.slots
     assert not any(entry.is_missing for entry in terms.load_term(copied.school_class).entries)
     old, new = original.quiz.name, changed.quiz.name
@@ -328,7 +323,7 @@ def test_removing_it_makes_it_a_draft_unless_it_was_taken(exam, school, instruct
     lifecycle.begin(alice, setting.set_exam(exam, instructor, rules={}).quiz, school)
     removals.remove(school, [key])
     ines.post(locate(exam, "edit"), {"do": "grade"})
-    assert terms.load_term(school).find(key).status == "graded"
+    assert terms.load_term(school).find(key).status == "exam"
 
 
 def test_printed_versions_differ_and_outlast_changes(exam, instructor, ines):
@@ -374,30 +369,14 @@ def test_queries_do_not_grow_with_the_questions(exam, instructor, ines):
 
     before = min(count_queries(), count_queries())
     editing.change_outline(exam, instructor, title="Long", minutes=30, parts=exam.parts)
-    assert len(exam.slots) == 12 and count_queries() == before
+    assert len(exam.slots) == 9 and count_queries() == before
 
 
-def test_grading_takes_an_authors_fixed_key_out_of_practice(school, ines):
-    ines.post(f"/classes/{school.pk}/plan/", {"do": "graded", "keys": "quiz:check-9-2"})
-    assert set(embargoes.embargoed(timezone.now() + timedelta(hours=1))) == {"q-2-fixed"}
-
-
-def test_a_copy_of_an_older_class_gets_todays_questions(school):
-    planning.set_status(school, "quiz:check-9-2", "graded")
-    school.quiz_schedules.update(hides_variants=True, kept_versions={"q-2-a": 1}, kept_slots=[])
+def test_a_copy_gets_todays_questions_of_a_lessons_quiz(school):
+    quiz = Quiz.objects.get(name="check-9-2")
+    set_for_class(school, quiz, kept_versions={"q-2-a": 1}, kept_slots=quiz.slots[:1])
     copied = copy_class(school).quiz_schedules.get()
-    assert (copied.hides_variants, copied.kept_versions, copied.kept_slots) == (False, {}, None)
-
-
-def test_a_set_exam_keeps_a_question_that_a_release_rewords(exam, instructor, monkeypatch):
-    schedule = setting.set_exam(exam, instructor, rules={})
-    old = Question.objects.get(uid="q-1-a").current_id
-    reworded = write_sum("q-1-a").replace("plus", "and")
-    monkeypatch.setattr("lessons.content.course_files.read_built_in_text", lambda: reworded)
-    monkeypatch.setattr("lessons.content.course_files.built_in_questions", frozenset)
-    publish(1, reworded, write_sum("q-1-b"), write_sum("q-1-c"))
-    schedule.refresh_from_db()
-    assert schedule.kept_versions == {"q-1-a": old}
+    assert (copied.kept_versions, copied.kept_slots) == ({}, None)
 
 
 def test_a_draft_of_calculations_says_so_and_a_puzzle_balances_and_prints(exam, instructor, ines):

@@ -24,6 +24,7 @@ from tests import rule_cases as cases
 from tests.job_cases import work_off
 from tests.quiz_source import ESSAY, LONG, VOTES, WORD, pooled, quiz_of
 from tests.tiers import sample
+from tests.web.schedules.quiz_steps import publish_as
 
 PAPER = quiz_of(VOTES, cases.NODE, ESSAY, pooled(LONG), pooled(WORD), pick=1)
 POINTS = {"votes": 1, "node": 2, "essay": 4, "long": 1, "word": 1}
@@ -191,7 +192,9 @@ def test_equal_answers_get_equal_grades_whenever_they_are_handed_in(
     day = ExamDay(dice, schedule, instructor)
 
     def edit_feedback():
-        yield revisions.take_file(lesson_source(extra=PAPER.replace("than needed", "than enough")))
+        yield publish_as(
+            instructor, lesson_source(extra=PAPER.replace("than needed", "than enough"))
+        )
 
     sheets = [{name: dice.choice(options) for name, options in OPTIONS.items()} for _ in range(2)]
     waiting = [day.sit(student, sheets[n % 2], n % 2) for n, student in enumerate(students)]

@@ -35,13 +35,13 @@ from academy.quizzes.regrades import batches, effects, modes, requests, sweeps
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from lessons.models import Question, Quiz
-from lessons.publishing import revisions
 from lessons.questions import model
 from lessons.questions.types import single
 from tests.course import added_by, put
 from tests.job_cases import retry_to_the_end, skip_pauses, work_off
 from tests.quiz_source import LONG, VOTES, keyed, quiz_of
 from tests.rule_cases import store_batch
+from tests.web.schedules.quiz_steps import publish_as
 
 pytestmark = pytest.mark.slow
 
@@ -61,8 +61,8 @@ ANSWERS = [
 
 
 @pytest.fixture
-def publish(db, lesson_source):
-    return lambda text: revisions.take_file(lesson_source(extra=text))[0]
+def publish(lesson_source, instructor):
+    return lambda text: publish_as(instructor, lesson_source(extra=text))
 
 
 @pytest.fixture(scope="module")

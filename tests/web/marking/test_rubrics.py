@@ -23,6 +23,7 @@ from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from tests import exercise_cases
 from tests.quiz_source import ELECT, ESSAY, PREDICT, TRUTH, UPLOAD, quiz_of
+from tests.web.schedules.quiz_steps import publish_as
 
 SCRIPT = {"X-Requested-With": "fetch"}
 PDF = b"%PDF-1.7 my design"
@@ -31,7 +32,7 @@ PDF = b"%PDF-1.7 my design"
 @pytest.fixture
 def schedule(db, lesson_source, taught, alice, bob):
     revisions.take_file(lesson_source(extra=quiz_of(TRUTH, ESSAY, UPLOAD)))
-    rules = {"shuffle": False}
+    rules = {"shuffle": False, "released_at": timezone.now()}
     return scheduling.set_quiz(
         taught(alice, bob), Quiz.objects.get(), rules=rules, points=Decimal(8), weight=Decimal(1)
     )
@@ -294,11 +295,11 @@ ADDED = "- [2] {term} Mentions the term\n"
 
 
 @pytest.fixture
-def correct(lesson_source):
+def correct(lesson_source, instructor):
     def publish(points, *criteria):
         essay = ESSAY.replace(CAUSE + FIX, "".join(criteria))
         essay = essay.replace(":points: 4", f":points: {points}")
-        revisions.take_file(lesson_source(extra=quiz_of(TRUTH, essay, UPLOAD)))
+        publish_as(instructor, lesson_source(extra=quiz_of(TRUTH, essay, UPLOAD)))
 
     return publish
 

@@ -24,7 +24,6 @@ from academy.quizzes.regrades import requests, rules, stored_keys
 from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.curves import Curve, read_curve
 from academy.site.refusals import Refused
-from lessons.publishing import revisions
 from tests.grade_cases import add_marked_column
 from tests.grade_reviews import confirm, is_review, read_changes
 from tests.job_cases import work_off
@@ -58,11 +57,12 @@ from tests.rule_cases import (
     undo,
 )
 from tests.web.marking.desk import Desk
+from tests.web.schedules.quiz_steps import publish_as
 
 
 @pytest.fixture
-def publish(db, lesson_source):
-    return lambda *questions: revisions.take_file(lesson_source(extra=quiz_of(*questions)))
+def publish(lesson_source, instructor):
+    return lambda *questions: publish_as(instructor, lesson_source(extra=quiz_of(*questions)))
 
 
 @pytest.fixture
@@ -510,7 +510,7 @@ def test_undo_names_those_who_skipped_a_question_as_told(exam, school, students,
 def test_the_reason_of_a_rule_waits_for_the_feedback(exam, school, students, as_user):
     attempt, client = finish(begin(exam, students[0])), as_user(students[0])
     apply(plan_rule(exam, "votes", "full_credit"))
-    for when in "at_once", "never":
-        school.quiz_schedules.update(feedback_when=when, released_at=timezone.now())
+    for omitted in [], ["q-votes"]:
+        school.quiz_schedules.update(omitted=omitted, released_at=timezone.now())
         for url in f"/attempts/{attempt.pk}/", f"/classes/{school.pk}/marks/{exam.column.pk}/":
-            assert ("It was faulty" in client.get(url).text) == (when == "at_once")
+            assert ("It was faulty" in client.get(url).text) == (not omitted)

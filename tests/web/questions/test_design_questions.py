@@ -21,7 +21,6 @@ from labs.studio import judge
 from lessons.content.text import parse
 from lessons.item_bank import question_store
 from lessons.models import Question, Quiz
-from lessons.publishing import revisions
 from lessons.questions.model import Unreadable
 from lessons.questions.types import studio_design
 from tests.job_cases import retry_to_the_end
@@ -37,6 +36,7 @@ from tests.studio_cases import (
     judge_all,
     send,
 )
+from tests.web.schedules.quiz_steps import publish_as
 
 pytestmark = pytest.mark.slow
 
@@ -44,8 +44,8 @@ OF_LIBRARY = QUESTION.partition("A kiosk")[0] + ":brief: ticket-sale\nDraw it.\n
 
 
 @pytest.fixture
-def publish(db, lesson_source):
-    return lambda question=QUESTION: revisions.take_file(lesson_source(extra=quiz_of(question)))
+def publish(lesson_source, instructor):
+    return lambda question=QUESTION: publish_as(instructor, lesson_source(extra=quiz_of(question)))
 
 
 @pytest.fixture
@@ -55,7 +55,7 @@ def begin(publish, taught, alice, bob):
     def attempt(question=QUESTION, **rules):
         publish(question)
         school, quiz = taught(alice, bob), Quiz.objects.get()
-        rules |= {"score_when": "at_once", "feedback_when": "closed", "key_when": "closed"}
+        rules |= {"results": "at_once"}
         scheduling.set_quiz(school, quiz, rules=rules, points=Decimal(4), weight=Decimal(1))
         return lifecycle.begin(alice, quiz, school)
 
@@ -123,13 +123,12 @@ def test_hidden_days_stay_hidden_until_feedback_is_released(begin, as_user, alic
     assert "kiosk" not in client.get("/studio/").text
 
 
-@pytest.mark.parametrize("is_released", [False, True])
-def test_nothing_is_passed_on_during_an_attempt(begin, as_user, alice, bob, is_released):
+def test_nothing_is_passed_on_during_an_attempt(begin, as_user, alice, bob):
     hers = as_user(alice)
     earlier = drawn(hers, brief="ticket-sale")
     hers.post(f"{earlier}share/")
     link = f"/studio/shared/{Design.objects.get().share_key}/"
-    attempt = begin(OF_LIBRARY, released_at=timezone.now() if is_released else None)
+    attempt = begin(OF_LIBRARY, released_at=timezone.now())
     school = attempt.school_class_id
     assert as_user(bob).get(link).status_code == 404
     for url in (earlier, answer(hers, attempt, STRONG)):
@@ -146,8 +145,6 @@ def test_nothing_is_passed_on_during_an_attempt(begin, as_user, alice, bob, is_r
     assert {day["hidden"] for one in Judgement.objects.all() for day in one.brief["days"]} == {
         False
     }
-    closed = "gallery is closed" in as_user(bob).get(f"/classes/{school}/gallery/ticket-sale/").text
-    assert closed is not is_released
 
 
 @pytest.mark.quick
@@ -227,7 +224,7 @@ def test_a_stored_mark_stays_until_an_instructor_regrades(
     assert points(attempt) == 1
     Judgement.objects.update(conditions="earlier")
     publish(QUESTION.replace("5000", "6000"))
-    QuizSchedule.objects.update(closes_at=timezone.now())
+    QuizSchedule.objects.update(closes_at=timezone.now(), grace_s=0)
     assert "Only 11 %" in hers.get(f"/attempts/{attempt.pk}/").text
     assert points(attempt) == 1 and Judgement.objects.count() == 1
     regrade = requests.plan(Question.objects.get(), attempt.school_class, "new_key", instructor)
@@ -258,7 +255,7 @@ def test_a_new_judge_is_offered_as_a_regrade_without_publishing(
     assert requests.offered(attempt.school_class) == []
 
 
-def test_a_missed_day_of_an_answer_is_watched_once_the_embargo_is_over(
+def test_a_missed_day_of_an_answer_is_watched_once_its_feedback_is_shown(
     begin, as_user, alice, bob, instructor, client
 ):
     attempt, hers = begin(), as_user(alice)
@@ -272,17 +269,15 @@ def test_a_missed_day_of_an_answer_is_watched_once_the_embargo_is_over(
 
     assert not watched(hers) and not watched(hers, f"{url}watch/")
     assert watched(as_user(instructor))
-    QuizSchedule.objects.update(feedback_when="at_once")
-    assert not watched(hers), "bob can still take the quiz"
-    QuizSchedule.objects.update(closes_at=timezone.now(), grace_s=0, feedback_when="never")
+    QuizSchedule.objects.update(closes_at=timezone.now(), grace_s=0, results="release")
     assert not watched(hers)
-    QuizSchedule.objects.update(feedback_when="closed")
+    QuizSchedule.objects.update(results="closed")
     assert watch in hers.get(f"/attempts/{attempt.pk}/").text and watched(hers)
     assert not watched(as_user(bob)) and not watched(client)
 
 
 @pytest.mark.quick
-def test_a_verdict_from_practice_is_hidden_while_its_brief_is_under_embargo(begin, as_user, alice):
+def test_a_verdict_from_practice_is_hidden_during_an_exam_on_its_brief(begin, as_user, alice):
     hers = as_user(alice)
     url = drawn(hers, brief="ticket-sale")
     hers.post(f"{url}judge/")

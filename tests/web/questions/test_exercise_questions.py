@@ -44,7 +44,7 @@ def begin(lesson_source, taught, alice, bob):
     def attempts(*options):
         revisions.take_file(lesson_source(extra=quiz_of(question(*options))))
         school, quiz = taught(alice, bob), Quiz.objects.get()
-        rules = dict.fromkeys(("score_when", "feedback_when", "key_when"), "at_once")
+        rules = {"released_at": timezone.now()}
         scheduling.set_quiz(school, quiz, rules=rules, points=Decimal(4), weight=Decimal(1))
         return [lifecycle.begin(user, quiz, school) for user in (alice, bob)]
 

@@ -5,7 +5,6 @@ import re
 import pytest
 
 from academy.quizzes.regrades import question_changes
-from academy.quizzes.schedules.kept_questions import is_rewording
 from lessons.item_bank import dealing, question_store, ranking, variant_stock
 from lessons.item_bank.purposes import Purpose
 from lessons.models import Question
@@ -55,7 +54,7 @@ def test_variants_for_marks_lie_on_both_sides_of_the_boundary_and_practice_stays
     assert set(map(measure_gap, practice)) == {-1, 0, 1, 2}
     assert practice == deal_many(old, Purpose.PRACTICE)
     assert {dealing.find_purpose(old.question, variant["id"]) for variant in marks} == {"marks"}
-    assert is_rewording(old, new) and not question_changes.changes(old, new)
+    assert old.key == new.key and not question_changes.changes(old, new)
 
 
 @pytest.mark.parametrize(
@@ -122,7 +121,7 @@ def test_a_faulty_condition_for_marks_is_refused(uid, condition, message):
 def test_a_node_is_chosen_and_an_answer_that_was_typed_stays_right():
     old = store(find_block("q-8-2-gray-name", without="choose-row"))
     new, kind = store(find_block("q-8-2-gray-name")), registry.type_of("short")
-    assert is_rewording(old, new) and not question_changes.changes(old, new)
+    assert old.key == new.key and not question_changes.changes(old, new)
     for version in old, new:
         dealt = dealing.deal(version, "seed", Purpose.MARKS)
         asked = question_store.load_question(version, dealt)
@@ -143,7 +142,7 @@ def test_a_reworded_distractor_is_no_correction():
     block = find_block("q-8-5-check-retry")
     old, new = store(block), store(block.replace("a new sequence", "another sequence"))
     assert old.spec != new.spec
-    assert is_rewording(old, new) and not question_changes.changes(old, new)
+    assert old.key == new.key and not question_changes.changes(old, new)
 
 
 def test_a_concept_that_others_build_on_is_asked_first():

@@ -1,15 +1,11 @@
 """A lone copy of a reference is pointed out, and an answer that is merely right is not."""
 
-from datetime import timedelta
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
-from django.utils import timezone
 from msgspec.structs import replace
 
-from academy.planning.actions import list_grading_notes
-from academy.quiz_management import code_similarity, graded_items, public_solutions
+from academy.quiz_management import code_similarity, public_solutions
 from academy.quiz_management.design_similarity import is_copy
 from academy.quizzes.attempts import lifecycle
 from labs.catalog.studio.design import Design, plain
@@ -17,7 +13,9 @@ from labs.catalog.studio.free_play import FIRST_DESIGN
 from labs.exercises import registry
 from labs.studio.library import list_standalone, reference
 from lessons.content.route_lines import Line
+from lessons.item_bank import task_quizzes
 from lessons.questions.model import Program
+from tests.web.schedules.quiz_steps import set_for_class
 
 OTHER_SOLUTIONS = Path(__file__).parents[2] / "exercises" / "designs"
 
@@ -64,15 +62,11 @@ def test_the_same_names_count_only_if_there_are_many(slug, is_found):
     assert is_copy(redraw(design, lambda box: box.id.title()), design) == is_found
 
 
-def grade(school, line):
-    return graded_items.grade(school, line, due_at=timezone.now() + timedelta(days=1))
-
-
 @pytest.mark.django_db
 @pytest.mark.parametrize("line", [Line("exercise", "lock"), Line("brief", "shop")], ids=str)
 def test_only_staff_see_a_lone_copy(line, taught, alice, instructor, as_user):
     school = taught(alice)
-    schedule = grade(school, line)
+    schedule = set_for_class(school, task_quizzes.publish_quiz(line))
     attempt = lifecycle.begin(alice, schedule.quiz, school)
     code = {"source": registry.find("lock").reference.text}
     attempt.items.update(draft=plain(reference("shop")) if line.kind == "brief" else code)
@@ -82,14 +76,3 @@ def test_only_staff_see_a_lone_copy(line, taught, alice, instructor, as_user):
     assert "This proves nothing" in as_user(instructor).get(f"{address}{attempt.pk}/").text
     for page in (address, f"/attempts/{attempt.pk}/"):
         assert "public solution" not in as_user(alice).get(page).text
-
-
-@pytest.mark.django_db
-def test_an_instructor_is_told_which_solutions_are_public(taught, alice, instructor, as_user):
-    school, staff = taught(alice), as_user(instructor)
-    for line in (Line("exercise", "echo"), Line("brief", "shop"), Line("lab", "raft")):
-        schedule, is_public = grade(school, line), line.kind != "lab"
-        entry = SimpleNamespace(kind=line.kind, name=line.name, key="", can_deal=False)
-        assert (public_solutions.WARNING in list_grading_notes(school, [entry])) == is_public
-        rules = staff.get(f"/classes/{school.pk}/quizzes/{schedule.pk}/")
-        assert (public_solutions.WARNING in rules.text) == is_public

@@ -60,7 +60,7 @@ def quiz(db, lesson_source):
 @pytest.fixture
 def item(quiz, taught, alice):
     school = taught(alice)
-    QuizSchedule.objects.create(school_class=school, quiz=quiz)
+    QuizSchedule.objects.create(school_class=school, quiz=quiz, results="at_once")
     return lifecycle.begin(alice, quiz, school).items.get()
 
 

@@ -75,7 +75,7 @@ def test_the_regrade_is_offered_and_reaches_finished_and_running_attempts(
 ):
     revisions.take_file(lesson_source(extra=write_quiz("logarithm")))
     school_class, dealt = taught(alice, bob), STORED["logarithm"]["dealt"]
-    exam, client = rule_cases.set_exam(school_class, key_when="at_once"), as_user(instructor)
+    exam, client = rule_cases.set_exam(school_class), as_user(instructor)
     finished, running = (rule_cases.begin(exam, student) for student in (alice, bob))
 
     def find_offer():

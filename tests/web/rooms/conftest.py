@@ -23,7 +23,7 @@ def sealed(db, lesson_source, taught, alice, bob):
     """Another one, with two questions and held results, which has been open for hours."""
     revisions.take_file(lesson_source(extra=quiz_of(WORD, LONG)))
     dates = {"opens_at": timezone.now() - 600 * MINUTE, "closes_at": timezone.now() + 300 * MINUTE}
-    rules = {"mode": "room", "time_limit_s": 2700, "attempts_max": 1, "holds_results": True}
+    rules = {"mode": "room", "time_limit_s": 2700, "attempts_max": 1, "results": "release"}
     return set_exam(taught(alice, bob, time_zone="UTC"), **rules, **dates)
 
 

@@ -137,14 +137,14 @@ def test_a_form_that_is_sent_twice_excludes_one_attempt(exam, ines, alice, sit):
 def test_dates_neither_claim_nor_erase_the_past(exam, ines, alice, bob, sit):
     set_make_up(ines, exam, bob)
     sit(bob)
-    release(ines, exam, "dates")  # the closing is older than Bob's answers, but showed nothing then
+    change_rules(exam, results="closed")  # the closing before Bob's answers showed nothing then
     change_rules(exam, closes_at=timezone.now() + 60 * MINUTE, attempts_max=2)
     sit(alice)
     assert list_findings(exam) == [[], ["alice"]]
 
 
 def test_unarchiving_remembers_the_keys_that_archiving_showed(exam, ines, bob):
-    change_rules(exam, holds_results=False, closes_at=timezone.now() + 60 * MINUTE)
+    change_rules(exam, results="closed", closes_at=timezone.now() + 60 * MINUTE)
     assert "could be copied" not in ines.get(locate(exam, bob)).text
     members.archive(exam.school_class)
     members.take_out_of_archive(exam.school_class)
@@ -200,7 +200,7 @@ def test_new_dates_or_attempts_offer_to_lift_a_mark(exam, ines, alice, bob, wher
         editing.start(school, None, timezone.now().date(), 1)
         term = terms.load_term(school)
         path = f"plan/item/?key={term.entries[0].key}"
-        fields |= {"week": term.weeks[0].pk, "status": "graded"}
+        fields |= {"week": term.weeks[0].pk, "status": "exam"}
     elif where == "section":
         section = school.sections.create(name="Late")
         bob.memberships.update(section=section)

@@ -7,6 +7,9 @@ from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt
+from lessons.content.text import parse
+from lessons.models import Lesson
+from lessons.publishing import revisions
 
 EMPTY = {
     "time_factor": "",
@@ -17,6 +20,15 @@ EMPTY = {
     "attempts_max": "",
     "reason": "",
 }
+
+
+def publish_as(author, source):
+    """An exam follows only the edits of its class's staff. A new lesson comes from a file."""
+    lesson = Lesson.objects.filter(number=parse(source).matter.number).first()
+    if lesson is None:
+        return revisions.take_file(source)[0]
+    revisions.publish_edit(lesson, source, author=author, base=lesson.published.n)
+    return Lesson.objects.get(pk=lesson.pk)
 
 
 def override_address(held, user):

@@ -19,10 +19,9 @@ from academy.quizzes.marking import reopening
 from academy.quizzes.models import Attempt, Notice
 from academy.quizzes.schedules import policy
 from lessons.models import Quiz
-from lessons.publishing import revisions
 from tests import studio_cases
 from tests.quiz_source import TRUTH, VOTES, WORD, pooled, quiz_of
-from tests.web.schedules.quiz_steps import begin, hand_in
+from tests.web.schedules.quiz_steps import begin, hand_in, publish_as
 
 pytestmark = pytest.mark.django_db
 ASKED = "How many votes make a leader of five?"
@@ -30,9 +29,9 @@ MINUTE = datetime.timedelta(minutes=1)
 
 
 @pytest.fixture
-def publish(lesson_source):
-    return lambda *questions, **how: revisions.take_file(
-        lesson_source(extra=quiz_of(*questions, **how))
+def publish(lesson_source, instructor):
+    return lambda *questions, **how: publish_as(
+        instructor, lesson_source(extra=quiz_of(*questions, **how))
     )
 
 

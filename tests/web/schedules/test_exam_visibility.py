@@ -49,7 +49,7 @@ def test_readers_find_no_trace_of_an_exam_that_no_class_has_set(
             assert not any(word in page for word in ("Midterm", ASKED, "check-9-1")), address
         assert reader.get("/quizzes/check-9-1/").status_code == 404
         assert reader.post("/quizzes/check-9-1/begin/").status_code == 404
-    with pytest.raises(Refused, match="belong to an exam"):
+    with pytest.raises(Refused, match="questions are private"):
         lifecycle.begin(alice, exam)
     staff = as_user(instructor)
     assert "Only staff see this exam" in staff.get("/lessons/9.1/").text
@@ -64,7 +64,7 @@ def test_a_class_takes_it_and_it_stays_private_afterwards(publish, taught, as_us
     assert ASKED not in hers.get(f"/attempts/{attempt.pk}/").text
     releases.release(QuizSchedule.objects.get(), True)
     assert "Two candidates could" in hers.get(f"/attempts/{attempt.pk}/").text
-    assert "belong to an exam" in hers.post("/quizzes/check-9-1/begin/", follow=True).text
+    assert "questions are private" in hers.post("/quizzes/check-9-1/begin/", follow=True).text
     assert as_user(bob).get("/quizzes/check-9-1/").status_code == 404
     assert [one.task for one in mastery.answers(alice)] == ["q-votes"]
     assert (Attempt.objects.count(), due(alice)) == (1, [])
@@ -104,13 +104,3 @@ def test_an_exam_that_left_its_lesson_stays_private_while_a_class_has_it(
     assert not is_seen()
     members.archive(school_class)
     assert is_seen()
-
-
-def test_practice_that_was_open_before_gives_no_exam_away(publish, taught, as_user, alice):
-    quiz, earlier = publish(PRACTICE), taught(alice)
-    set_for_class(earlier, quiz, released_at=timezone.now())
-    attempt = take_quiz(alice, quiz, earlier)
-    QuizSchedule.objects.update(closes_at=timezone.now() - timedelta(minutes=1))
-    set_for_class(taught(name="Other"), quiz, released_at=timezone.now())
-    publish(EXAM)
-    assert ASKED not in as_user(alice).get(f"/attempts/{attempt.pk}/").text

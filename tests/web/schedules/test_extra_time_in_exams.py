@@ -10,7 +10,7 @@ from django.utils import timezone
 from academy.gradebook import missing_work
 from academy.quiz_management import extra_time, scheduling
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules import embargoes, policy
+from academy.quizzes.schedules import closing, policy
 from lessons.publishing import revisions
 from tests.quiz_source import VOTES, quiz_of
 from tests.rule_cases import begin, set_exam
@@ -49,11 +49,11 @@ def test_extra_time_moves_the_due_and_closing_times(exam, alice, bob, instructor
     assert attempt.deadline_at <= policy.for_user(exam, alice).due_at
 
 
-def test_keys_and_the_embargo_wait_for_the_extra_time(exam, bob):
-    for minutes, is_over in (22, False), (23, True):
+def test_keys_wait_for_the_extra_time_and_the_grace_period(exam, bob):
+    for minutes, is_over in (22.7, False), (22.8, True):
         at = exam.closes_at + minutes * MINUTE
         assert policy.for_user(exam, bob).shows("key", at) == is_over
-        assert (exam not in embargoes.schedules(at)) == is_over
+        assert closing.select_open(QuizSchedule.objects.all(), at).exists() != is_over
 
 
 def test_a_later_closing_does_not_make_the_work_late(exam, alice, instructor):
@@ -62,10 +62,6 @@ def test_a_later_closing_does_not_make_the_work_late(exam, alice, instructor):
     assert policy.for_user(exam, alice).due_at == end
 
 
-def test_an_older_exam_keeps_its_dates_and_its_start_page_says_so(exam, alice, as_user):
-    client, url = as_user(alice), reverse("quizzes:quiz", args=["midterm"])
-    assert "1 h 7 min 30 s for an attempt" in client.get(url).text
-    QuizSchedule.objects.update(extends_dates=False)
-    page = client.get(url).text
-    assert "<b>47 min</b> if you start now" in page and "1 h 7 min" not in page
-    assert begin(exam, alice).deadline_at == exam.closes_at
+def test_the_start_page_gives_the_extra_time(exam, alice, as_user):
+    page = as_user(alice).get(reverse("quizzes:quiz", args=["midterm"])).text
+    assert "1 h 7 min 30 s for an attempt" in page

@@ -40,6 +40,7 @@ from tests.quiz_source import quiz_of
 from tests.rule_cases import apply, read_grades, set_exam
 from tests.studio_cases import EARLIER_VERDICT, send
 from tests.web.rooms.room_steps import enter
+from tests.web.schedules.quiz_steps import publish_as
 
 pytestmark = pytest.mark.django_db
 QUESTION = """\
@@ -212,7 +213,7 @@ def test_a_design_stays_in_its_attempt_even_after_the_closing(schedule, hers, as
         assert hers.post(f"{url}{action}/", {"class": schedule.school_class_id}).url == url
     assert Design.objects.count() == 1
     send(hers, f"{url}run/", design=witness)
-    assert briefs.why_run_is_embargoed(Run.objects.get()) == briefs.STAYS_IN_ATTEMPT
+    assert briefs.why_no_sharing(Run.objects.get()) == briefs.STAYS_IN_ATTEMPT
     gallery = f"/classes/{schedule.school_class_id}/gallery/dealt/"
     for address in (url, f"/studio/answers/{item.attempt_id}/1/", gallery, "/studio/briefs/dealt/"):
         assert as_user(bob).get(address).status_code == 404
@@ -271,7 +272,7 @@ def set_quiz(lesson_source, taught, alice):
 
 @pytest.mark.parametrize("briefs", [("dealt", "bank"), ("bank", "dealt")])
 def test_a_regrade_does_not_swap_a_dealt_and_a_fixed_brief(
-    set_quiz, lesson_source, hers, alice, monkeypatch, briefs
+    set_quiz, lesson_source, hers, instructor, monkeypatch, briefs
 ):
     monkeypatch.setattr(jobs, "turn", lambda _: EARLIER_VERDICT)
     asked, edited = (quiz_of(QUESTION.replace("f: dealt", f"f: {slug}")) for slug in briefs)
@@ -279,7 +280,7 @@ def test_a_regrade_does_not_swap_a_dealt_and_a_fixed_brief(
     item, url = begin(hers, schedule)
     draw_witness(hers, item, url)
     submit(item)
-    revisions.take_file(lesson_source(extra=edited))
+    publish_as(instructor, lesson_source(extra=edited))
     regrade(item)
     assert Judgement.objects.count() == 1
     assert marks.graded([item.attempt])[item.attempt_id][0].grade.points == 1
@@ -296,8 +297,8 @@ def test_practice_of_a_graded_question_deals_from_the_other_pool(set_quiz, hers,
 
 
 def test_grading_withholds_nothing_from_practice(schedule, alice):
-    assert not briefs.why_private(alice, pools.PRACTICE_SLUG)
-    assert not briefs.list_withheld(alice, briefs.list_answered(pools.PRACTICE_SLUG))
+    lifecycle.begin(alice, schedule.quiz, schedule.school_class)
+    assert not briefs.why_limited(alice, pools.PRACTICE_SLUG)
 
 
 def test_the_command_prints_dealt_briefs(tmp_path, lesson_source):
@@ -332,7 +333,7 @@ def test_an_exam_in_a_room_tests_what_it_marks_and_leaves_assignments_alone(
         work_off(queue)
     assert judged == [read_brief(item)] * 2
     his = as_user(bob)
-    assert not his.get(begin(his, schedule)[1]).context["workspace"].embargo
+    assert not his.get(begin(his, schedule)[1]).context["workspace"].why_limited
 
 
 @pytest.mark.slow

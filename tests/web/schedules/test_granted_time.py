@@ -14,7 +14,7 @@ from academy.planning import section_dates, terms
 from academy.planning.models import Plan
 from academy.quiz_management import scheduling
 from academy.quizzes.marking import reopening
-from academy.quizzes.models import Attempt, QuizSchedule
+from academy.quizzes.models import Attempt
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.moved_dates import read_dates
 from tests.rule_cases import read_grades
@@ -84,7 +84,7 @@ def test_another_section_makes_no_submitted_work_late(scheduled, school, alice, 
 
 
 def test_a_late_mark_is_shown_as_it_counts(scheduled, alice, as_user, ines, now):
-    held = scheduled(due_at=now - HOUR, late=LATE, attempts_max=1, score_when="at_once")
+    held = scheduled(due_at=now - HOUR, late=LATE, released_at=now)
     attempt, client = submit_right_answer(held, alice), as_user(alice)
     staff = f"/classes/{held.school_class_id}/quizzes/{held.pk}/attempts/{attempt.pk}/"
     pages = ["/quizzes/clocks/", "/quizzes/", f"/attempts/{attempt.pk}/"]
@@ -146,19 +146,15 @@ def test_a_section_moves_with_its_class(scheduled, now, own, changed, moved):
     assert read_dates(held.section_dates.get()) == date(moved)
 
 
-@pytest.mark.parametrize("has_extra_time", [True, False])
-def test_the_upgrade_changes_no_mark(scheduled, school, alice, bob, give, now, has_extra_time):
-    held = scheduled(due_at=now - MINUTE, late=LATE, time_limit_s=1200, extends_dates=False)
-    school.memberships.filter(user=bob).update(time_factor=2 if has_extra_time else None)
+def test_the_upgrade_changes_no_mark(scheduled, alice, bob, give, now):
+    held = scheduled(due_at=now - MINUTE, late=LATE)
     give(held, due_at=now + DAY)
     for student in alice, bob:
         submit_right_answer(held, student)
     kept = dict(Attempt.objects.values_list("user", "due_at"))
     Attempt.objects.update(due_at=None)
     with connection.cursor() as cursor:
-        for sql in import_module(MIGRATION).Migration.operations[-1].sql:
-            cursor.execute(sql)
+        cursor.execute(import_module(MIGRATION).KEEP_DUE_TIMES)
     assert dict(Attempt.objects.values_list("user", "due_at")) == kept
-    assert QuizSchedule.objects.get().extends_dates != has_extra_time
     change(held, aggregate="last")
     assert read_grades(held, alice, bob) == [100, 70]

@@ -19,19 +19,20 @@ from academy.privacy import export
 from academy.quiz_management import releases, scheduling
 from academy.quizzes.marking import mastery
 from academy.quizzes.models import QuizSchedule
-from academy.quizzes.schedules.visibility import Use, Viewer
+from academy.quizzes.models.schedules import FixedKeys
 from lessons.publishing import revisions
 from tests.quiz_source import LONG, VOTES, WORD, quiz_of
 from tests.rule_cases import apply, begin, finish, plan_rule, set_exam, submit
 
 HOUR = timedelta(hours=1)
+EVERYTHING = {"total", "points", "question", "feedback", "reason", "retry", "mastery"}
 
 
 @pytest.fixture
 def exam(db, lesson_source, taught, alice, bob):
     revisions.take_file(lesson_source(extra=quiz_of(VOTES, LONG, WORD)))
     rules = {"attempts_max": 1, "closes_at": timezone.now() + HOUR}
-    return set_exam(taught(alice, bob), holds_results=True, **rules)
+    return set_exam(taught(alice, bob), results="release", **rules)
 
 
 @pytest.fixture
@@ -81,7 +82,7 @@ def press(client, exam, do, **more):
 
 
 def close():
-    QuizSchedule.objects.update(closes_at=timezone.now())
+    QuizSchedule.objects.update(closes_at=timezone.now(), grace_s=0)
 
 
 @pytest.mark.quick
@@ -92,7 +93,7 @@ def test_marks_and_solutions_appear_in_two_steps(exam, ines, list_known):
     press(ines, exam, "marks", sure=1)
     assert list_known() == {"total"}
     press(ines, exam, "release", sure=1)
-    assert list_known() == {"total", "points", "question", "feedback", "reason", "retry", "mastery"}
+    assert list_known() == EVERYTHING
     press(ines, exam, "back")
     assert list_known() == set()
 
@@ -101,7 +102,7 @@ def test_marks_and_solutions_appear_in_two_steps(exam, ines, list_known):
 def test_only_an_instructor_of_the_class_releases(exam, as_user, alice, bob, person):
     exam.school_class.memberships.filter(user=bob).update(role=Role.ASSISTANT)
     for user, status in (alice, 403), (bob, 403), (person("stranger"), 404):
-        for do in ("marks", "release", "dates"):
+        for do in ("marks", "release", "omitted"):
             assert press(as_user(user), exam, do, sure=1).status_code == status
     assert QuizSchedule.objects.get().withholds_marks
 
@@ -109,7 +110,7 @@ def test_only_an_instructor_of_the_class_releases(exam, as_user, alice, bob, per
 def test_a_release_asks_first_until_everybody_is_marked(exam, attempt, ines, bob):
     assert "Yet to sit bob" in read(press(ines, exam, "release"))
     his = begin(exam, bob)
-    assert "Still writing bob" in read(press(ines, exam, "dates"))
+    assert "Still writing bob" in read(press(ines, exam, "release"))
     submit(his)
     assert "Not fully marked bob" in read(press(ines, exam, "marks"))
     assert QuizSchedule.objects.get().withholds_marks
@@ -117,11 +118,25 @@ def test_a_release_asks_first_until_everybody_is_marked(exam, attempt, ines, bob
     assert "Midterm is released." in read(press(ines, exam, "release"))
 
 
-def test_an_older_exam_keeps_its_rules_and_its_reasons_wait_for_feedback(exam, ines, list_known):
-    QuizSchedule.objects.update(holds_results=False, feedback_when="closed")
-    assert list_known() == {"total", "question"}
-    press(ines, exam, "hold")
+def test_results_by_date_wait_for_the_grace_period(exam, list_known):
+    QuizSchedule.objects.update(results="closed", closes_at=timezone.now(), grace_s=600)
     assert list_known() == set()
+    QuizSchedule.objects.update(grace_s=0)
+    assert list_known() == EVERYTHING
+
+
+@pytest.mark.parametrize(
+    ("fixed_keys", "known"),
+    [
+        (FixedKeys.NONE, {"total", "points", "question", "retry", "mastery"}),
+        (FixedKeys.QUICK, set()),
+    ],
+)
+def test_marks_come_at_once_unless_they_would_tell_a_key(exam, list_known, fixed_keys, known):
+    QuizSchedule.objects.update(results="at_once", fixed_keys=fixed_keys)
+    assert list_known() == known
+    close()
+    assert list_known() == EVERYTHING
 
 
 def test_the_receipt_reads_no_question_and_does_not_poll(exam, alice, as_user):
@@ -132,14 +147,6 @@ def test_the_receipt_reads_no_question_and_does_not_poll(exam, alice, as_user):
         page = hers.get(f"/attempts/{attempt.pk}/").text
     assert "1 of 3 questions answered" in page and "hx-trigger" not in page.partition("<main")[2]
     assert len(queries) <= 6 and "attemptitem" not in str(queries.captured_queries)
-
-
-def test_the_embargo_lasts_until_the_solutions_are_released(exam):
-    close()
-    releases.release_marks(exam)
-    assert Viewer().find_hidden(Use.PRACTICE) == exam.quiz.uids
-    releases.release(exam, True)
-    assert not Viewer().find_hidden(Use.PRACTICE)
 
 
 def test_the_reminder_follows_the_last_sitting(exam, attempt, ines, instructor, bob, settings):
@@ -190,8 +197,8 @@ def test_staff_export_everything_and_finalising_asks_first(exam, attempt, ines):
     assert final_grades.find_released_column(school)
 
 
-def test_next_terms_copy_of_a_released_or_older_exam_is_sealed(exam, instructor):
+def test_next_terms_copy_of_a_released_exam_is_sealed(exam, instructor):
     now = timezone.now()
-    QuizSchedule.objects.update(holds_results=False, released_at=now, marks_released_at=now)
+    QuizSchedule.objects.update(released_at=now, marks_released_at=now)
     to = {"name": "Next", "opens_on": now.date(), "time_zone": "UTC"}
     assert copies.copy(exam.school_class, instructor, **to).quiz_schedules.get().withholds_marks

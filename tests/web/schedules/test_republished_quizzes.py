@@ -13,7 +13,6 @@ from academy.gradebook import cell_values
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.refusals import Refused
-from lessons.content import course_files
 from lessons.item_bank import quiz_changes
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions
@@ -60,7 +59,7 @@ def test_a_deleted_quiz_goes_on_in_its_class(
     assert submit_right_answer(held, alice).number == 2
     submit_right_answer(held, bob)
     assert [cell.points for cell in cell_values.load_cells(held.school_class).values()] == [1, 1]
-    with pytest.raises(Refused, match="No lesson contains"):
+    with pytest.raises(Refused, match="No published lesson contains"):
         lifecycle.begin(alice, held.quiz)
 
 
@@ -77,19 +76,17 @@ def test_a_changed_quiz_is_named(held, lesson_source, instructor, quiz, said):
     assert text.endswith(USE)
 
 
-@pytest.mark.parametrize("is_upgrade", [True, False])
+@pytest.mark.parametrize("is_own_edit", [True, False])
 def test_what_is_said_about_new_attempts_is_true(
-    held, lesson_source, alice, monkeypatch, is_upgrade
+    held, lesson, lesson_source, alice, instructor, person, is_own_edit
 ):
-    first = Question.objects.get().current_id
-    held.quiz.schedules.update(kept_versions={"q-votes": first})
+    first, author = Question.objects.get().current_id, instructor if is_own_edit else person("otto")
     source = lesson_source(extra=quiz_of(keyed(VOTES, "a")))
-    monkeypatch.setattr(course_files, "read_built_in_text", lambda: source * is_upgrade)
-    [text] = quiz_changes.describe_effects(source)
-    assert ("keeps the quiz as it is" if is_upgrade else "New attempts get the changes.") in text
-    revisions.take_file(source)
+    [text] = quiz_changes.describe_effects(source, author)
+    assert ("New attempts get the changes." if is_own_edit else "keeps its exam as it is") in text
+    revisions.publish_edit(lesson, source, author=author, base=2)
     attempt = lifecycle.begin(alice, held.quiz, held.school_class)
-    assert (attempt.items.get().question_version_id == first) == is_upgrade
+    assert (attempt.items.get().question_version_id != first) == is_own_edit
 
 
 def test_other_changes_affect_nobody(held, lesson_source, instructor):

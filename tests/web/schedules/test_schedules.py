@@ -1,4 +1,4 @@
-"""A class's quizzes: set with their rules, changed, released, taken away; what the rules give away
+"""A class's exams: set with their rules, changed, released, taken away; what the rules give away
 is said; and who may do it.
 """
 
@@ -39,13 +39,11 @@ RULES = {
     "attempts_max": "2",
     "aggregate": "best",
     "shuffle": "on",
-    "score_when": "at_once",
-    "feedback_when": "at_once",
-    "key_when": "closed",
+    "results": "release",
     "points": "100",
     "weight": "1",
 }
-NEVER = {"score_when": "never", "feedback_when": "never", "key_when": "never"}
+SET_EXAM = "set/?kind=exam"
 
 
 def question(uid, pool=""):
@@ -54,8 +52,12 @@ def question(uid, pool=""):
     )
 
 
-def block(name, *questions, pick=""):
-    return f"\n::::{{quiz}} {name}\n:title: Check *{name}*\n{pick}" + "".join(questions) + "::::\n"
+def block(name, *questions):
+    return (
+        f"\n::::{{quiz}} {name}\n:title: Check *{name}*\n:exam: true\n"
+        + "".join(questions)
+        + "::::\n"
+    )
 
 
 @pytest.fixture
@@ -131,14 +133,12 @@ def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
         "kept_1": "80",
         "late_2": "72",
         "kept_2": "50",
-        "score_when": "due",
-        "feedback_when": "released",
-        "key_when": "never",
+        "results": "closed",
         "points": "20",
         "weight": "2.5",
     }
-    said = page(ines.post(at(school, "set/"), typed, follow=True))
-    assert "Set Check clocks for this class." in said
+    said = page(ines.post(at(school, SET_EXAM), typed, follow=True))
+    assert "Set Check clocks as an exam." in said
     made = QuizSchedule.objects.get()
     assert (made.quiz, made.school_class) == (quiz, school)
     assert made.due_at == time_zones.moment(datetime.datetime(2037, 3, 8, 18), school.zone)
@@ -150,7 +150,7 @@ def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
         "mean",
     )
     assert made.late == [[24, 80], [72, 50]]
-    assert (made.score_when, made.feedback_when, made.key_when) == ("due", "released", "never")
+    assert (made.results, made.is_homework) == ("closed", False)
     column = Column.objects.get()
     assert (column.schedule, column.points, column.weight, column.title) == (
         made,
@@ -168,10 +168,11 @@ def test_a_quiz_is_set_with_its_rules_and_gets_a_column(ines, school, quiz):
 def test_only_quizzes_that_are_asked_and_not_set_are_offered(
     ines, school, quiz, lesson_source, scheduled
 ):
-    assert "clocks (2 questions)" in page(ines.get(at(school, "set/")))
+    assert "clocks (private, 2 questions)" in page(ines.get(at(school, SET_EXAM)))
+    assert "Check clocks" not in page(ines.get(at(school, "set/")))
     scheduled()
-    assert "Every quiz of the lessons is already set" in page(ines.get(at(school, "set/")))
-    twice = ines.post(at(school, "set/"), RULES | {"quiz": quiz.pk})
+    assert "Every quiz of the lessons is already set" in page(ines.get(at(school, SET_EXAM)))
+    twice = ines.post(at(school, SET_EXAM), RULES | {"quiz": quiz.pk})
     assert twice.status_code == 422
     assert QuizSchedule.objects.count() == 1
     with pytest.raises(Refused, match="already"):
@@ -184,7 +185,7 @@ def test_only_quizzes_that_are_asked_and_not_set_are_offered(
 @pytest.mark.parametrize(
     ("wrong", "said"),
     [
-        ({"quiz": ""}, "Choose a quiz"),
+        ({"quiz": ""}, "Choose what to set"),
         ({"quiz": "9999999"}, "Choose another"),
         ({"opens_at": "tomorrow"}, "is not a date and time"),
         ({"opens_at": "2087-03-01T08:00"}, "years away"),
@@ -208,7 +209,8 @@ def test_only_quizzes_that_are_asked_and_not_set_are_offered(
         ({"attempts_max": "21"}, "attempts from 1 to 20"),
         ({"attempts_max": "9" * 5000}, "attempts from 1 to 20"),
         ({"aggregate": "median"}, "median is not one of the available choices"),
-        ({"key_when": "soon"}, "soon is not one of the available choices"),
+        ({"results": "soon"}, "soon is not one of the available choices"),
+        ({"results": "at_once"}, "a mark would give their answers away"),
         ({"points": "0"}, "points from 0.01 to 999999.99"),
         ({"points": "NaN"}, "points from 0.01 to 999999.99"),
         ({"points": "1e999999"}, "points from 0.01 to 999999.99"),
@@ -245,7 +247,7 @@ def test_only_quizzes_that_are_asked_and_not_set_are_offered(
 )
 def test_rules_that_cannot_be_say_why_and_what_was_typed_stays(ines, school, quiz, wrong, said):
     typed = RULES | {"quiz": str(quiz.pk), "attempts_max": "7"} | wrong
-    response = ines.post(at(school, "set/"), typed)
+    response = ines.post(at(school, SET_EXAM), typed)
     assert response.status_code == 422
     assert said in page(response).replace("&#x27;", "'")
     assert not QuizSchedule.objects.exists()
@@ -290,7 +292,7 @@ def test_the_door_itself_takes_no_rules_that_cannot_be(school, quiz):
 def test_an_hour_that_the_clock_shows_twice_is_the_first_and_is_said(ines, school, quiz):
     said = page(
         ines.post(
-            at(school, "set/"),
+            at(school, SET_EXAM),
             RULES | {"quiz": quiz.pk, "closes_at": "2037-10-25T02:30"},
             follow=True,
         )
@@ -303,14 +305,14 @@ def test_an_hour_that_the_clock_shows_twice_is_the_first_and_is_said(ines, schoo
 
 def test_a_gradebook_that_is_full_takes_no_quiz(ines, school, quiz, monkeypatch):
     monkeypatch.setattr(cell_values, "COLUMNS_MAX", 0)
-    assert "at most 0 columns" in page(ines.post(at(school, "set/"), RULES | {"quiz": quiz.pk}))
+    assert "at most 0 columns" in page(ines.post(at(school, SET_EXAM), RULES | {"quiz": quiz.pk}))
     assert not QuizSchedule.objects.exists()
 
 
 def test_a_quiz_is_not_set_with_a_closing_that_has_passed(ines, school, quiz):
     typed = RULES | {"quiz": quiz.pk, "closes_at": "2024-03-01T08:00"}
     for sure in ({}, {"close_now": "on"}):
-        refused = ines.post(at(school, "set/"), typed | sure)
+        refused = ines.post(at(school, SET_EXAM), typed | sure)
         assert refused.status_code == 422
         assert (
             "1 March 2024, 08:00 Europe/Berlin has passed. Expected: a time in the future"
@@ -326,7 +328,7 @@ def test_the_rules_a_new_quiz_begins_with_need_one_date_and_no_warning(ines, sch
         name: form[name].value() for name in form.fields if form[name].value() not in (None, False)
     }
     closes = time_zones.wall_clock(ahead(days=3), school.zone).strftime("%Y-%m-%dT%H:%M")
-    ines.post(at(school, "set/"), typed | {"quiz": quiz.pk, date: closes})
+    ines.post(at(school, SET_EXAM), typed | {"quiz": quiz.pk, date: closes})
     assert QuizSchedule.objects.get().closes_at
     assert rule_warnings.of(QuizSchedule.objects.get(), policy.now()) == []
 
@@ -341,7 +343,7 @@ def test_an_open_quiz_closes_at_once_only_when_that_is_meant(ines, school, sched
     }
     asked = ines.post(at(school, f"{held.pk}/"), typed)
     assert asked.status_code == 422
-    assert "This closes the quiz now" in page(asked) and 'name="close_now"' in page(asked)
+    assert "This closes the exam now" in page(asked) and 'name="close_now"' in page(asked)
     assert QuizSchedule.objects.get().closes_at == held.closes_at
     ines.post(at(school, f"{held.pk}/"), typed | {"close_now": "on"})
     assert QuizSchedule.objects.get().closes_at < policy.now()
@@ -359,24 +361,19 @@ def test_the_form_begins_with_the_rules_that_hold(ines, school, scheduled):
         late=[[24, 80]],
         time_limit_s=90 * 60,
         points=Decimal(20),
-        **NEVER,
     )
     shown = page(ines.get(at(school, f"{held.pk}/")))
     assert 'value="2027-10-31T02:30"' in shown
     assert 'value="90"' in shown
     due = time_zones.wall_clock(held.due_at, school.zone).strftime("%Y-%m-%dT%H:%M")
-    typed = (
-        RULES
-        | NEVER
-        | {
-            "opens_at": "2027-10-31T02:30",
-            "due_at": due,
-            "late_1": "24",
-            "kept_1": "80",
-            "time_limit": "90",
-            "points": "20",
-        }
-    )
+    typed = RULES | {
+        "opens_at": "2027-10-31T02:30",
+        "due_at": due,
+        "late_1": "24",
+        "kept_1": "80",
+        "time_limit": "90",
+        "points": "20",
+    }
     ines.post(at(school, f"{held.pk}/"), typed)
     again = QuizSchedule.objects.get()
     assert (again.opens_at, again.due_at) == (opens, held.due_at), (
@@ -400,7 +397,7 @@ def test_less_time_ends_what_is_in_progress(school, quiz, scheduled, alice):
 def test_who_changes_rules_is_told_how_many_attempts_are_in_progress(
     ines, school, quiz, scheduled, alice, bob
 ):
-    held = scheduled(time_limit_s=3600)
+    held = scheduled(time_limit_s=3600, attempts_max=2)
     path = at(school, f"{held.pk}/")
     assert "Nobody has started" in page(ines.get(path))
     assert "They also apply to" not in page(
@@ -452,31 +449,7 @@ def test_a_change_that_is_refused_changes_nothing(ines, school, scheduled):
     assert (held.attempts_max, held.column.points) == (2, 100)
 
 
-# --- releasing, taking away ---
-
-
-def test_release_shows_what_waits_and_can_be_taken_back(
-    ines, school, quiz, scheduled, alice, as_user
-):
-    held = scheduled(
-        score_when="released",
-        feedback_when="never",
-        key_when="released",
-        attempts_max=1,
-        closes_at=ahead(days=1),
-    )
-    made = handed_in(quiz, school, alice)
-    student = as_user(alice)
-    assert "100 %" not in page(student.get(f"/attempts/{made.pk}/"))
-    said = page(
-        ines.post(at(school, f"{held.pk}/release/"), {"do": "release", "sure": 1}, follow=True)
-    )
-    assert "is released, except feedback." in said
-    assert "100 %" in page(student.get(f"/attempts/{made.pk}/"))
-    ines.post(at(school, f"{held.pk}/release/"), {"do": "back"})
-    assert "100 %" not in page(student.get(f"/attempts/{made.pk}/"))
-    held.refresh_from_db()
-    assert held.released_at is None
+# --- taking one away ---
 
 
 def test_a_quiz_that_nobody_began_is_taken_away_with_its_column(ines, school, scheduled):
@@ -515,22 +488,16 @@ def test_a_quiz_that_somebody_began_stays(ines, school, quiz, scheduled, alice):
     ("rules", "said"),
     [
         (
-            {"score_when": "due", "key_when": "never"},
-            "The mark is shown after the due date, and this date is not set.",
-        ),
-        (
             {
-                "key_when": "never",
                 "due_at": ahead(days=1),
                 "closes_at": ahead(days=1),
                 "late": [[24, 50]],
             },
             "no work is late",
         ),
-        ({"key_when": "never", "due_at": ago(days=1)}, "nothing is taken off for late work"),
+        ({"due_at": ago(days=1)}, "nothing is taken off for late work"),
         (
             {
-                "key_when": "never",
                 "opens_at": ahead(hours=1),
                 "closes_at": ahead(hours=2),
                 "time_limit_s": 7200,
@@ -542,7 +509,7 @@ def test_a_quiz_that_somebody_began_stays(ines, school, quiz, scheduled, alice):
 def test_rules_that_give_something_away_are_named(ines, school, scheduled, rules, said):
     if rules.get("due_at") and rules.get("closes_at") and rules.get("late"):
         rules = rules | {"closes_at": rules["due_at"]}
-    held = scheduled(**{"attempts_max": 1} | rules)
+    held = scheduled(**rules)
     assert said in " ".join(rule_warnings.of(held, policy.now()))
     assert said in page(ines.get(at(school)))
 
@@ -573,9 +540,7 @@ def test_the_list_says_how_many_handed_in_work_or_wait(ines, school, quiz, sched
 def test_students_find_the_quiz_management_with_the_dates_that_hold_for_them(
     as_user, instructor, school, quiz, scheduled, alice, bob
 ):
-    held = scheduled(
-        due_at=datetime.datetime(2027, 3, 8, 17, tzinfo=datetime.UTC), score_when="never"
-    )
+    held = scheduled(due_at=datetime.datetime(2027, 3, 8, 17, tzinfo=datetime.UTC))
     scheduling.override(
         held,
         alice,
@@ -599,7 +564,7 @@ def test_students_find_the_quiz_management_with_the_dates_that_hold_for_them(
 
 
 def test_the_audit_trail_tells_what_was_set_and_changed(ines, school, quiz):
-    ines.post(at(school, "set/"), RULES | {"quiz": quiz.pk})
+    ines.post(at(school, SET_EXAM), RULES | {"quiz": quiz.pk})
     held = QuizSchedule.objects.get()
     ines.post(at(school, f"{held.pk}/"), RULES | {"attempts_max": "5", "weight": "3"})
     told = Entry.objects.filter(
@@ -615,7 +580,15 @@ def test_the_audit_trail_tells_what_was_set_and_changed(ines, school, quiz):
 # --- who may ---
 
 READING = ["", "{held}/attempts/"]
-MANAGING = ["set/", "{held}/", "{held}/students/", "{held}/students/{enrolment}/"]
+MANAGING = [
+    "set/",
+    SET_EXAM,
+    "{held}/",
+    "{held}/changes/",
+    "{held}/students/",
+    "{held}/students/{enrolment}/",
+]
+CHANGING = ["set/", "{held}/", "{held}/changes/"]
 POSTING = ["{held}/release/", "{held}/remove/"]
 
 
@@ -635,7 +608,7 @@ def statuses(client, paths, method="get"):
 def test_to_strangers_there_is_nothing(as_user, person, paths, client):
     charlie = as_user(person("charlie"))
     assert statuses(charlie, paths(READING + MANAGING)) == {404}
-    assert statuses(charlie, paths(POSTING), "post") == {404}
+    assert statuses(charlie, paths(POSTING + CHANGING), "post") == {404}
     assert statuses(client, paths(READING + MANAGING)) == {302}
 
 
@@ -657,14 +630,16 @@ def test_an_instructor_of_another_class_is_a_stranger(as_user, person, paths, sc
 def test_students_are_refused(as_user, alice, paths):
     client = as_user(alice)
     assert statuses(client, paths(READING + MANAGING)) == {403}
-    assert statuses(client, paths([*POSTING, "set/", "{held}/"]), "post") == {403}
+    assert statuses(client, paths(POSTING + CHANGING), "post") == {403}
 
 
 def test_the_form_says_why_untitled_questions_are_missing(ines, school, quiz, instructor):
     address, lesson = f"/classes/{school.pk}/quizzes/set/", quiz.lesson
     editor = f"/admin/lessons/lesson/{lesson.pk}/change/"
     assert editor not in ines.get(address).text
-    source = lesson.published.source.replace(":title: Check *clocks*", ":display: inline")
+    source = lesson.published.source.replace(
+        ":title: Check *clocks*\n:exam: true", ":display: inline"
+    )
     revisions.publish_edit(lesson, source, author=instructor, base=1)
     html = ines.get(address).text
     assert "only if their quiz has a title" in html and editor in html
@@ -674,17 +649,17 @@ def test_assistants_look_and_change_nothing(as_user, bob, paths, school):
     Membership.objects.filter(user=bob).update(role=Role.ASSISTANT)
     client = as_user(bob)
     assert statuses(client, paths(READING)) == {200}
-    assert "Set a quiz" not in page(client.get(at(school)))
+    assert "Set homework" not in page(client.get(at(school)))
     assert statuses(client, paths(MANAGING)) == {403}
-    assert statuses(client, paths([*POSTING, "set/", "{held}/"]), "post") == {403}
+    assert statuses(client, paths(POSTING + CHANGING), "post") == {403}
 
 
 def test_an_archived_class_is_read_and_not_changed(ines, paths, school):
     members.archive(school)
     assert statuses(ines, paths(READING)) == {200}
     assert statuses(ines, paths(MANAGING)) == {404}
-    assert statuses(ines, paths([*POSTING, "set/", "{held}/"]), "post") == {404}
-    assert "Set a quiz" not in page(ines.get(at(school)))
+    assert statuses(ines, paths(POSTING + CHANGING), "post") == {404}
+    assert "Set homework" not in page(ines.get(at(school)))
     with pytest.raises(Refused, match="archived"):
         releases.release(QuizSchedule.objects.get(), True)
 

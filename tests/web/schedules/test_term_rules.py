@@ -1,6 +1,4 @@
-"""Rules over a term: extensions that the class overtakes, late days when the clocks change, and a
-quiz that is set again for the next term.
-"""
+"""Rules over a term: extensions that the class overtakes, and late days when the clocks change."""
 
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
@@ -8,21 +6,17 @@ from importlib import import_module
 
 import pytest
 from django.db import connection
-from django.utils import timezone
 
-from academy.classes.models import SchoolClass
 from academy.gradebook import cell_values
 from academy.quiz_management import scheduling
 from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule
-from academy.quizzes.schedules import policy, visibility
+from academy.quizzes.schedules import policy
 from tests.web.schedules.quiz_steps import EMPTY, override_address, submit_right_answer
 
 FORM = {
     "grace_s": "15",
     "aggregate": "best",
-    "score_when": "at_once",
-    "feedback_when": "at_once",
-    "key_when": "closed",
+    "results": "release",
     "points": "100",
     "weight": "1",
 }
@@ -141,34 +135,3 @@ def test_a_stored_schedule_counts_hours_until_the_instructor_chooses_days(ines, 
     assert points(held) == 0
     ines.post(address, typed | {"late_unit": "days"})
     assert points(held) == 50
-
-
-def ahead(days):
-    return timezone.now() + timedelta(days=days)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("last_day", "first_day", "opens", "stays"),
-    [
-        (None, None, 90, True),
-        (5, None, 7, True),
-        (None, 7, None, True),
-        (None, None, 2, False),  # the next section
-        (60, None, 30, False),
-        (None, None, None, False),  # open now
-    ],
-)
-def test_a_quiz_of_a_later_term_takes_no_feedback_away(
-    ines, scheduled, taught, alice, as_user, last_day, first_day, opens, stays
-):
-    held = scheduled()
-    made = submit_right_answer(held, alice)
-    change(held, closes_at=timezone.now())
-    SchoolClass.objects.update(closes_on=last_day and ahead(last_day).date())
-    later = taught(name="Next term", opens_on=first_day and ahead(first_day).date())
-    typed = {"quiz": held.quiz_id, "opens_at": f"{ahead(opens):%Y-%m-%dT%H:%M}" if opens else ""}
-    said = ines.post(f"/classes/{later.pk}/quizzes/set/", FORM | typed, follow=True).text
-    assert ("may not see their feedback" in said) != stays
-    assert ("Right." in as_user(alice).get(f"/attempts/{made.pk}/").text) == stays
-    assert bool(visibility.why_no_practice(alice, held.quiz, policy.now())) == (not first_day)
