@@ -66,7 +66,7 @@ class Demand:
                 week=week,
                 entries=entries,
                 states=states[start:end],
-                done=counted.count("done"),
+                done=counted.count(Status.DONE),
                 overdue=sum(state in LATE for state in counted),
                 total=len(counted),
             )

@@ -53,7 +53,8 @@ def list_needs(school_class: SchoolClass, user: Any) -> Iterator[Need]:
 def would_change_marks(exam: QuizSchedule) -> bool:
     """As a corrected key does. A regrade is offered only once the exam has the new version."""
     uids = exam.uids & exam.kept_versions.keys()
-    kept, current = (question_store.load_versions(uids, pins) for pins in (exam.kept_versions, {}))
+    kept = question_store.load_versions(uids, exam.kept_versions)
+    current = question_store.load_versions(uids, {})
     return any(question_changes.changes(kept[uid], current[uid]) for uid in uids)
 
 

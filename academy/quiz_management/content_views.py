@@ -121,7 +121,8 @@ def offer_changes(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
         messages.success(request, said)
         return redirect("quiz_management:content", pk, schedule)
     uids = sorted(exam.uids & exam.kept_versions.keys())
-    kept, current = (question_store.load_versions(uids, pins) for pins in (exam.kept_versions, {}))
+    kept = question_store.load_versions(uids, exam.kept_versions)
+    current = question_store.load_versions(uids, {})
     page = {
         "class": school_class,
         "schedule": exam,

@@ -328,7 +328,7 @@ class ScheduleForm(SittingForm):
         if data["due_at_closing"]:
             data["due_at"] = data["due_at"] or data["closes_at"]
         if data["due_at"] and not data["closes_at"] and (self.is_homework or not self.before):
-            last = late_penalty.cut_offs(data["due_at"], rows[-1:], data["late_zone"])
+            last = late_penalty.cut_offs(data["due_at"], data["late"][-1:], data["late_zone"])
             data["closes_at"] = last[0][0] if last else data["due_at"]
         for name, text in scheduling.problems(
             {name: data.get(name) for name in (*DATES, "late", "late_zone")}

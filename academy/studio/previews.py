@@ -12,6 +12,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from academy.classes.access import STAFF
+from academy.classes.models import Membership
 from academy.studio import briefs
 from labs.studio.dealt import pools
 from lessons.access.rights import may_write
@@ -22,7 +23,8 @@ from lessons.access.rights import may_write
 @never_cache
 def dealt(request: HttpRequest) -> HttpResponse:
     """The instance `?brief=` as students read it, and a list of the whole pool."""
-    if not (may_write(request.user) or briefs.select_classes(request.user, STAFF).exists()):
+    taught = Membership.objects.agreed().filter(user=request.user.pk, role__in=STAFF)
+    if not (may_write(request.user) or taught.exists()):
         raise PermissionDenied
     pool = pools.list_graded()
     codes = [instance.code for instance in pool]

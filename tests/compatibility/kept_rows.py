@@ -15,8 +15,13 @@ GROWS_IN = {("made_with_0.5.0", "quizzes_roomevent")}
 REPLACED = "classes_classdate"
 # Columns that a migration removes or fills. Each migration has a test of its own.
 MIGRATED = {
-    ("quizzes_quizschedule", name) for name in ("practice_open", "extends_dates", "kept_slots")
+    ("quizzes_quizschedule", name)
+    for name in (
+        *("practice_open", "extends_dates", "kept_slots", "stand_ins", "hides_variants"),
+        *("score_when", "feedback_when", "key_when", "holds_results", "counts_gain"),
+    )
 }
+MIGRATED |= {("classes_schoolclass", name) for name in ("opens_on", "closes_on")}
 
 
 def rows(server, table, columns):
@@ -33,6 +38,7 @@ def count_kept_rows(backup, database_url, encrypted=()):
     "table.column" that has only row numbers in the backup's tables.
     """
     skipped = MIGRATED | {tuple(name.split(".")) for name in encrypted}
+    changes = {}
     with zipfile.ZipFile(backup) as archive, psycopg.connect(database_url) as server:
         tables = json.loads(archive.read("manifest.json"))["tables"]
         for name, table in tables.items():
@@ -44,5 +50,6 @@ def count_kept_rows(backup, database_url, encrypted=()):
             )
             grows = name in GROWS or (backup.parent.name, name) in GROWS_IN
             found = [row for row in found if not grows or row in kept]
-            assert found == kept, (name, set(found) ^ set(kept))
+            changes |= {} if found == kept else {name: set(found) ^ set(kept)}
+    assert not changes, str(changes)
     return sum(table["rows"] for table in tables.values())

@@ -172,7 +172,7 @@ def list_stand_ins():
     schedule = QuizSchedule.objects.get(quiz__name="part-8-0-spof")
     asked = [item.question_version for item in begin(schedule, user("bob")).items.all()]
     assert not any(version.has_fixed_key for version in asked)
-    return sorted({version.question.uid for version in asked} & {*schedule.stand_ins.values()})
+    return sorted({version.question.uid for version in asked} - schedule.quiz.uids)
 
 
 def settle_places():

@@ -96,7 +96,8 @@ class Copy:
                 (result for result in by_uid.values() if result.uid in uids),
                 key=lambda one: (one.uid not in settled, one.mark is not None, -one.fraction),
             )
-            chosen += [*ranked, *(uid for uid in uids if uid not in by_uid)][:pick]
+            chosen += ranked[:pick]
+            chosen += [uid for uid in uids if uid not in by_uid][: max(0, pick - len(ranked))]
         return chosen
 
     def is_held(self, result: Result | str) -> bool:

@@ -95,7 +95,8 @@ class Assessment:
         current = dict(questions.values_list("uid", "current"))
         versions = self.apps.get_model("lessons", "QuestionVersion").objects
         pks = [self.row.kept_versions.get(uid, pk) for uid, pk in current.items()]
-        return {one.question.uid: one for one in versions.filter(pk__in=pks).select_related()}
+        rows = versions.filter(pk__in=pks).select_related("question")
+        return {one.question.uid: one for one in rows}
 
     def find_extra_time(self, user: int | None) -> timedelta:
         own, member, usual_s = (
@@ -362,6 +363,7 @@ def fill_class_days(apps: Any, schema_editor: Any) -> None:
 class Migration(migrations.Migration):
     dependencies = [
         ("quizzes", "0039_homework"),
+        ("classes", "0015_claims"),
         ("lessons", "0028_public_display"),
         ("planning", "0006_withheld_pages"),
     ]

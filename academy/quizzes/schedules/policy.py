@@ -331,7 +331,7 @@ def select_schedules(user: Any) -> QuerySet[QuizSchedule]:
     return rows.filter(ungraded_at=None).select_related("quiz")
 
 
-list_own_schedules = compile_once(select_schedules)
+list_own_schedules = read_once(compile_once(select_schedules))
 
 
 def schedule_of(attempt: Attempt) -> QuizSchedule | None:

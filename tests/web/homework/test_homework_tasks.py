@@ -88,7 +88,7 @@ def test_a_lab_earns_the_share_of_its_challenges_whose_replay_passes(
         lab_progress.record(run, [met])
     assert round(read_mark(homework, alice)) == round(100 / len(lab.challenges))
     open_pages_of_staff(as_user(instructor), homework, alice)
-    Run.objects.filter(attemptrun=None).delete()
+    Run.objects.filter(for_attempt=None).delete()
     assert as_user(instructor).get(f"/runs/{AttemptRun.objects.get().run_id}/").status_code == 200
 
 

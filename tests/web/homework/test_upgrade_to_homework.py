@@ -1,6 +1,6 @@
 """The upgrade from embargoes: no mark changes, and no result shows earlier or later than it did."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache
 from importlib import import_module
@@ -10,8 +10,10 @@ from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
+from academy.classes.models import SchoolClass
 from academy.exams import needs
 from academy.gradebook import consistency
+from academy.planning.models import Plan
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt, QuizSchedule
@@ -158,3 +160,14 @@ def test_an_assignment_becomes_homework_and_its_mark_is_the_best_so_far(
     assert homework.is_homework and read_mark(homework, alice) == 50
     save(hers, RIGHT, run="")
     assert read_mark(homework, alice) == 100
+
+
+def test_a_class_gets_the_days_that_it_lacks_from_its_plan(school, taught):
+    dated = taught(name="Dated", closes_on=date(2040, 6, 1))
+    for one in (school, dated):
+        Plan.objects.create(school_class=one, first_day=date(2040, 1, 2)).weeks.create(position=0)
+    import_module(CONVERSION).fill_class_days(load_removal()[1], None)
+    assert list(SchoolClass.objects.order_by("pk").values_list("opens_on", "closes_on")) == [
+        (date(2040, 1, 2), date(2040, 1, 8)),
+        (date(2040, 1, 2), date(2040, 6, 1)),
+    ]

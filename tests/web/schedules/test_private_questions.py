@@ -1,4 +1,6 @@
-"""Questions that a class takes for marks: in no response for anybody but staff until it is over."""
+"""Crawls the whole site: a private question is in no response, and a class changes none for anybody
+outside it.
+"""
 
 import datetime
 import html
@@ -18,21 +20,25 @@ from django.utils import timezone
 from django.utils.html import strip_tags
 
 from academy.classes.models import Membership
+from academy.exams import editing, setting
+from academy.exams.scope import list_lessons
 from academy.learning import reviews
-from academy.quiz_management import scheduling
+from academy.quiz_management import graded_items, scheduling
 from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
+from academy.quizzes.homework import help
 from academy.quizzes.marking import marks
-from academy.quizzes.models import Attempt, QuizSchedule
-from academy.quizzes.schedules import embargoes, policy, visibility
-from academy.site.refusals import Refused
+from academy.quizzes.models import QuizSchedule
 from labs import runs
 from labs.runs import copies
-from lessons.item_bank import question_store
+from lessons.content import privacy
+from lessons.content.route_lines import Line
+from lessons.item_bank import question_store, task_quizzes
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from lessons.search import indexing, queries
 from tests import rule_cases
+from tests.job_cases import work_off
 from tests.quiz_source import (
     CAUSE,
     ELECT,
@@ -40,12 +46,14 @@ from tests.quiz_source import (
     ORDER,
     PAIRS,
     RIGHT,
+    TRIPS,
     VOTES,
     WHICH,
     WORD,
     quiz_of,
     write_inline,
 )
+from tests.tiers import sample
 from tests.web.site.addresses import list_url_patterns
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
@@ -100,12 +108,6 @@ def set_for(school, quiz, **rules):
     return scheduling.set_quiz(school, quiz, rules=rules, points=Decimal(1), weight=Decimal(1))
 
 
-def closed(held):
-    """The quiz closes for the class at this moment."""
-    rules = {"closes_at": timezone.now()}
-    return scheduling.change(held, rules=rules, points=Decimal(1), weight=Decimal(1))
-
-
 def page(client, address):
     return client.get(address).content.decode()
 
@@ -120,23 +122,25 @@ def handed_in(user, quiz, school_class=None):
 
 
 @pytest.fixture
-def people(quiz, person, taught, alice, instructor):
-    """Each with practice from before the quiz was set: an attempt that is over, and one under way.
+def make_private(lesson_source):
+    source = lesson_source(extra=privacy.make_private(QUIZ, "check-9-1"))
+    return lambda: revisions.take_file(source)
 
-    Dora's class is done with the quiz.
-    """
-    dora, guest = person("dora"), person("guest-1", is_guest=True)
-    former = taught(dora, name="Last year")
-    done = set_for(former, quiz, released_at=timezone.now())
-    own = {dora: [handed_in(dora, quiz, former)]}
-    closed(done)
-    for user in (alice, dora, guest, instructor):
-        own.setdefault(user, []).append(handed_in(user, quiz))
-        running = lifecycle.begin(user, quiz)
-        lifecycle.save(running.pk, user, 1, Sent(answer=None, base_rev=0))
-        own[user].append(running)
-    school = taught(alice, name="This year")
-    set_for(school, quiz, closes_at=ahead(days=3))
+
+def practise(user, quiz):
+    """An attempt that is over, and one under way."""
+    over, running = handed_in(user, quiz), lifecycle.begin(user, quiz)
+    lifecycle.save(running.pk, user, 1, Sent(answer=None, base_rev=0))
+    return [over, running]
+
+
+@pytest.fixture
+def people(quiz, person, taught, alice, instructor, make_private):
+    """Each with practice from before the quiz became private, and the exam of Alice's class."""
+    guest = person("guest-1", is_guest=True)
+    own = {user: practise(user, quiz) for user in (alice, guest, instructor)}
+    make_private()
+    set_for(taught(alice), Quiz.objects.get(), closes_at=ahead(days=3))
     return own
 
 
@@ -181,9 +185,8 @@ def values(own):
     }
 
 
-def addresses(own):
+def addresses(known):
     """A list of them for each route."""
-    known = values(own)
     for name, parameters in list_url_patterns():
         assert set(parameters) <= set(known), f"{name} has a parameter without a value to try"
         made = set()
@@ -213,11 +216,7 @@ def posted(own):
     return fields
 
 
-class Undone(Exception):
-    pass
-
-
-def responses(user, own):
+def responses(user, own, known=None):
     """Of every page, read and posted to. What was posted is undone, so all stays as it was.
 
     A route refuses a method whatever its values are, so it is asked only once with that method.
@@ -226,7 +225,7 @@ def responses(user, own):
     if user.is_authenticated:
         client.force_login(user)
     cookies, form = client.cookies.output(header=""), posted(own)
-    for route in addresses(own):
+    for route in addresses(known or values(own)):
         variants = ({}, {"HX-Request": "true"}) if "/attempts/" in route[0] else ({},)
         has_get = has_post = True
         for address, headers in product(route, variants):
@@ -243,8 +242,8 @@ def responses(user, own):
                     transaction.set_rollback(True)
 
 
-@pytest.mark.parametrize("who", ["stranger", "alice", "guest-1", "dora"])
-def test_no_page_tells_a_question_that_a_class_takes_for_marks(people, who):
+@pytest.mark.parametrize("who", sample(["alice", "stranger", "guest-1"]))
+def test_no_page_tells_a_private_question(people, who):
     user = next((one for one in people if one.username == who), AnonymousUser())
     known, own = texts(), people.get(user) or next(iter(people.values()))
     assert len(known) > 20
@@ -255,14 +254,9 @@ def test_no_page_tells_a_question_that_a_class_takes_for_marks(people, who):
 
 def test_staff_see_it_and_are_told_that_others_do_not(people, instructor, as_user):
     client, known = as_user(instructor), texts()
-    over, running = people[instructor]
-    for one in (over, running):
-        shown = client.get(f"/attempts/{one.pk}/")
-        assert len(told_by(shown, known)) > 10
-        assert "You see this as staff." in shown.content.decode()
-    assert "You see this as staff." in client.get("/quizzes/check-9-1/").content.decode()
-    assert "8 questions in the bank; under embargo" in page(client, "/concepts/majority/")
-    assert "in the bank" not in page(Client(), "/concepts/majority/")
+    for one in people[instructor]:
+        assert len(told_by(client.get(f"/attempts/{one.pk}/"), known)) > 10
+    assert "This quiz is private." in page(client, "/quizzes/check-9-1/")
 
 
 def test_the_search_knows_no_question(people):
@@ -275,48 +269,32 @@ def test_the_search_knows_no_question(people):
 
 # --- the same pages during an exam from the bank ---
 
-IN_PAGE = """\
-:::{question} q-in-page
-:type: single
-:points: 1
-:concepts: majority
-:why: Two of three servers always overlap.
-How many of three servers make a quorum?
-
-- [ ] {a} One | A single server can miss a write.
-- [x] {b} Two | Any two of them intersect.
-:::
-"""
 NEVER_THE_SAME = ("/exercises/echo/starter/", "/accounts/tokens/", "/accounts/2fa/set-up/")
 # Tokens, ids and times, which differ between two requests.
 FLEETING = re.compile(r"[\w-]{22,}|\d{8,}|\d\d:\d\d(:[\d.]+)?")
 
 
 @pytest.fixture
-def sitting(db, lesson_source, person, taught):
-    """By name, the user and their attempts. Each had a final with the exam's questions before it
-    was set, and one of those questions is asked in a page.
+def sitting(quiz, person, taught, make_private):
+    """By name, the user and their attempts. Each had a self-test with one of the exam's questions
+    before they became private.
     """
-    revisions.take_file(lesson_source(number="8.5"))
-    revisions.take_file(lesson_source(extra=QUIZ + write_inline(IN_PAGE)))
     early, writing, guest = person("early"), person("writing"), person("guest", is_guest=True)
     own = {}
     for user in (early, writing, guest):
-        final = reviews.ask_questions(user, ["q-votes", "q-in-page"], final_of="essentials")
+        final = reviews.ask_questions(user, ["q-votes"], final_of="essentials")
         own[user] = [rule_cases.finish(final, votes="a")]
-    own[guest].append(handed_in(guest, Quiz.objects.get(name="check-9-1")))
-    assert told_by(Client().get("/lessons/9.1/"), texts("here"))
+    own[guest].append(handed_in(guest, quiz))
+    make_private()
     exam = rule_cases.set_exam(
-        taught(early, writing), holds_results=True, attempts_max=1, closes_at=ahead(days=3)
+        taught(early, writing), results="release", attempts_max=1, closes_at=ahead(days=3)
     )
-    exam.quiz.slots.append({"ask": "q-in-page"})
-    exam.quiz.save()
     own[early].append(rule_cases.finish(rule_cases.begin(exam, early), votes="a", long="150"))
     own[writing].append(rule_cases.begin(exam, writing))
     return {user.username: (user, attempts) for user, attempts in own.items()}
 
 
-@pytest.mark.parametrize("who", ["guest", "writing"])
+@pytest.mark.parametrize("who", sample(["writing", "guest"]))
 def test_no_page_tells_a_question_of_an_unreleased_exam(sitting, who):
     user, own = sitting[who]
     everything, feedback = texts("midterm"), texts("midterm", only_feedback=True)
@@ -331,30 +309,85 @@ def test_no_page_tells_a_question_or_a_mark_to_one_who_has_finished_early(sittin
     """A page that changes with the marks shows a result in whatever form: a total, a level of
     mastery, a button or a reason.
     """
-    known = texts("midterm")
-
-    @transaction.atomic
-    def read_pages():
-        cache.clear()
-        bodies = {place: response.getvalue() for place, response in responses(*sitting["early"])}
-        leaks = {place: find_texts(body, known) for place, body in bodies.items()}
-        assert {place: found for place, found in leaks.items() if found} == {}
-        pages = {
-            place: set(FLEETING.sub("", body.decode(errors="replace")).splitlines())
-            for place, body in bodies.items()
-            if not place.endswith(NEVER_THE_SAME)
-        }
-        transaction.set_rollback(True)  # reading leaves traces in the data export
-        return pages
-
-    exam, before = QuizSchedule.objects.get(), read_pages()
+    known, exam = texts("midterm"), QuizSchedule.objects.get()
+    before = read_pages(*sitting["early"])
+    leaks = {place: find_texts(body, known) for place, body in before.items()}
+    assert {place: found for place, found in leaks.items() if found} == {}
     rule_cases.apply(rule_cases.plan_rule(exam, "votes", "full_credit"))
-    changes = {place: lines ^ before[place] for place, lines in read_pages().items()}
+    check_unchanged(before, read_pages(*sitting["early"]))
+
+
+@transaction.atomic
+def read_pages(*asking):
+    cache.clear()
+    pages = {
+        place: f"{one.status_code} {one.get('Location')}\n".encode() + one.getvalue()
+        for place, one in responses(*asking)
+    }
+    transaction.set_rollback(True)  # reading leaves traces in the data export
+    return pages
+
+
+def check_unchanged(before, after):
+    def list_lines(body):
+        return set(FLEETING.sub("", body.decode(errors="replace")).splitlines())
+
+    changes = {
+        place: list_lines(body) ^ list_lines(before[place])
+        for place, body in after.items()
+        if not place.endswith(NEVER_THE_SAME)
+    }
     report = "\n".join(f"{place}: {lines}" for place, lines in changes.items() if lines)
     assert not report, report
 
 
-# --- when, and from whom ---
+# --- the same pages before and after another class sets its work ---
+
+TASKS = [
+    *(Line("lab", "raft"), Line("exercise", "echo"), Line("incident", "bank")),
+    *(Line("brief", slug) for slug in ("shop-1", "ticket-sale")),
+]
+
+
+def set_each_kind_of_work(school, student, instructor):
+    """Its student is in the middle of an exam with public questions, and has taken help."""
+    quizzes = [Line("quiz", name) for name in ("check-9-1", "here", "kept")]
+    for line in (*quizzes, *TASKS, task_quizzes.DEALT):
+        graded_items.grade(school, line, due_at=ahead(days=3))
+    parts = [lesson.make_part(lesson.pages) for lesson in list_lessons(school)]
+    drafted = editing.create_exam(school, instructor, title="Drafted", minutes=30, parts=parts)
+    setting.set_exam(drafted, instructor, rules={"closes_at": ahead(days=3)})
+    help.grant_help(student, "brief_shop-1", "shop-1", is_confirmed=True)
+    handed_in(student, Quiz.objects.get(name="check-9-1"))
+    work_off("grading")
+    rule_cases.begin(rule_cases.set_exam(school, closes_at=ahead(days=3)), student)
+
+
+@pytest.mark.parametrize("who", sample(["student of another class", "visitor", "lone learner"], 2))
+def test_a_class_changes_no_page_for_anybody_outside_it(
+    who, quiz, lesson_source, taught, alice, bob, instructor, as_user
+):
+    kept = quiz_of(VOTES.replace("q-votes", "q-kept")).replace("check-9-1", "kept")
+    blocks = QUIZ + write_inline(TRIPS) + privacy.make_private(kept, "kept")
+    revisions.take_file(lesson_source(extra=blocks))
+    school, other = taught(alice), taught(*[bob] * who.startswith("student"), name="Other")
+    for line in (quiz.line, TASKS[3]):
+        graded_items.grade(other, line, due_at=ahead(days=3))
+    own = practise(bob, quiz)
+    design = as_user(bob).post("/studio/designs/", {"brief": "shop-1"}).url.split("/")[-2]
+    work_off("grading")
+    known = values(own) | {"id": [design], "name": ["check-9-1", "here", "kept", "brief_shop-1"]}
+    known["slug"] = ["majority", "shop-2", *(line.name for line in TASKS)]
+    known["pk"].append(school.pk)
+    asking = (AnonymousUser() if who == "visitor" else bob, own, known)
+
+    before = read_pages(*asking)
+    set_each_kind_of_work(school, alice, instructor)
+    check_unchanged(before, read_pages(*asking))
+    assert sum(body.startswith(b"200") for body in before.values()) > 50
+
+
+# --- runs that answer a question ---
 
 
 @pytest.fixture
@@ -365,98 +398,6 @@ def schedule(quiz, taught, alice):
     return make
 
 
-def refusal(user, quiz):
-    try:
-        with transaction.atomic():
-            lifecycle.begin(user, quiz)
-            raise Undone
-    except Refused as refused:
-        return str(refused)
-    except Undone:
-        return ""
-
-
-@pytest.mark.quick
-def test_a_quiz_is_closed_until_all_are_done(schedule, quiz, alice, bob, person, instructor):
-    charlie = person("charlie")
-    assert refusal(charlie, quiz) == ""
-    held = schedule(alice, bob, opens_at=ahead(days=1), closes_at=ahead(days=2))
-    assert "A class takes these questions for marks. They are under embargo" in refusal(
-        charlie, quiz
-    )
-    assert "Systems takes these questions" in refusal(alice, quiz), "its own students know it"
-    QuizSchedule.objects.update(opens_at=ahead(days=-2), closes_at=ahead(days=-1))
-    assert refusal(charlie, quiz) == ""
-    scheduling.override(held, bob, actor=instructor, reason="ill", closes_at=ahead(days=1))
-    assert "until that is over" in refusal(charlie, quiz), "nobody learns who still answers"
-    scheduling.override(held, bob, actor=instructor, reason="well again")
-    assert refusal(charlie, quiz) == ""
-
-
-@pytest.mark.quick
-def test_without_a_date_the_instructor_opens_it(schedule, quiz, alice, bob):
-    from academy.classes import members
-
-    held = schedule(alice)
-    assert "until that is over" in refusal(bob, quiz)
-    handed_in(alice, quiz, held.school_class)
-    assert refusal(bob, quiz)
-    QuizSchedule.objects.update(released_at=timezone.now())
-    assert refusal(bob, quiz) == ""
-    QuizSchedule.objects.update(released_at=None)
-    members.archive(held.school_class)
-    assert refusal(bob, quiz) == ""
-
-
-@pytest.mark.quick
-def test_of_two_classes_the_stricter_wins(schedule, quiz, alice, bob, instructor, as_user):
-    opened = schedule(alice, name="Open", released_at=timezone.now())
-    schedule(bob, name="Secret section", closes_at=ahead(days=2))
-    assert "A class takes" in refusal(alice, quiz)
-    listed = page(as_user(instructor), f"/classes/{opened.school_class_id}/quizzes/")
-    assert "Another class takes the same questions for marks." in listed
-    assert "Practice stays closed until" in listed
-    assert "Secret section" not in listed
-
-
-def test_a_class_shows_no_key_before_another_does(schedule, quiz, alice, bob, as_user):
-    early = schedule(alice, name="Early", released_at=timezone.now())
-    made = handed_in(alice, quiz, early.school_class)
-    assert visibility.restrict_rules(Attempt.objects.get(pk=made.pk)).shows("key", policy.now())
-    late = schedule(bob, name="Late", key_when="closed", closes_at=ahead(days=1))
-    rules = visibility.restrict_rules(Attempt.objects.get(pk=made.pk))
-    assert [rules.shows(what, policy.now()) for what in ("score", "feedback", "key")] == [
-        True,
-        False,
-        False,
-    ]
-    shown = as_user(alice).get(f"/attempts/{made.pk}/").content.decode()
-    assert "How many votes make a leader" in shown, "her own class goes on"
-    assert "Another class is answering the same questions" in shown
-    closed(late)
-    assert visibility.restrict_rules(Attempt.objects.get(pk=made.pk)).shows("key", policy.now())
-
-
-def test_a_question_is_closed_wherever_it_stands(schedule, quiz, alice, bob, lesson_source):
-    """It was taken out of the quiz after the class was asked it, and another quiz asks it."""
-    held = schedule(alice)
-    lifecycle.begin(alice, quiz, held.school_class)
-    moved = quiz_of(WHICH) + quiz_of(VOTES).replace("check-9-1", "elsewhere")
-    revisions.take_file(lesson_source(extra=moved))
-    assert refusal(bob, Quiz.objects.get(name="elsewhere"))
-    QuizSchedule.objects.update(closes_at=timezone.now())
-    assert refusal(bob, Quiz.objects.get(name="elsewhere")) == ""
-
-
-def test_a_question_that_nobody_was_asked_is_free(schedule, quiz, alice, bob, lesson_source):
-    schedule(alice)
-    moved = quiz_of(VOTES).replace("check-9-1", "elsewhere")
-    revisions.take_file(lesson_source(extra=quiz_of(WHICH) + moved))
-    quiz.refresh_from_db()
-    assert refusal(bob, quiz)
-    assert refusal(bob, Quiz.objects.get(name="elsewhere")) == ""
-
-
 def test_a_run_that_is_an_answer_is_not_passed_on(schedule, quiz, alice, bob, as_user, client):
     held = schedule(alice)
     attempt = lifecycle.begin(alice, quiz, held.school_class)
@@ -465,7 +406,7 @@ def test_a_run_that_is_an_answer_is_not_passed_on(schedule, quiz, alice, bob, as
     student = as_user(alice)
     refused = student.post(f"/runs/{run.pk}/share/")
     assert refused.status_code == 403
-    assert "a class takes for marks" in refused.json()["text"]
+    assert "answers a question of an exam" in refused.json()["text"]
     assert student.get(f"/runs/{run.pk}/export/").status_code == 302
     assert student.post(f"/runs/{other.pk}/share/").status_code == 201
     QuizSchedule.objects.update(released_at=timezone.now())
@@ -487,7 +428,7 @@ def test_the_figure_of_an_answer_cannot_be_exported(schedule, quiz, alice, as_us
         return "data-export-url" in page
 
     in_attempt = f"/attempts/{attempt.pk}/{item.slot}/lab/"
-    QuizSchedule.objects.update(released_at=timezone.now())  # which ends the embargo
+    QuizSchedule.objects.update(released_at=timezone.now())
     own = [in_attempt, f"{in_attempt}?part=figure", f"/runs/{run.pk}/", f"/runs/{copy}/"]
     assert not any(map(offers_export, own))
     assert offers_export(f"/runs/{runs.create(alice, 'raft').pk}/")
@@ -495,51 +436,3 @@ def test_the_figure_of_an_answer_cannot_be_exported(schedule, quiz, alice, as_us
     assert offers_export(shared)
     QuizSchedule.objects.update(released_at=None)
     assert not offers_export(shared)
-
-
-# --- what readers are told, and what they keep ---
-
-
-def test_the_page_says_why_and_what_is_open(schedule, quiz, alice, client, lesson_source):
-    free = quiz_of(VOTES.replace("q-votes", "q-free")).replace("check-9-1", "free")
-    revisions.take_file(lesson_source(extra=QUIZ + free))
-    schedule(alice, closes_at=datetime.datetime(2087, 3, 1, 8, tzinfo=datetime.UTC))
-    shown = client.get("/quizzes/check-9-1/").content.decode()
-    assert "A class takes these questions for marks." in shown
-    assert "1 March 2087, 08:00" in shown
-    assert 'href="/quizzes/free/"' in shown
-    assert "Systems" not in shown
-    assert "begin/" not in shown
-    assert "under embargo" in client.get("/lessons/9.1/").content.decode()
-
-
-def test_practice_under_way_rests_and_keeps_its_answers(schedule, quiz, bob, alice, as_user):
-    running = lifecycle.begin(bob, quiz)
-    slots = slots_of(running)
-    challenges.begin(running.items.get(slot=slots["q-elect"]), bob)  # playing is an answer too
-    held = schedule(alice)
-    client, votes, number = as_user(bob), slots["q-votes"], slots["q-long"]
-    draft = f"/attempts/{running.pk}/{votes}/draft/"
-    assert client.post(draft, {f"q{votes}-choice": "b", f"q{votes}-rev": 0}).status_code == 200
-    clash = client.post(draft, {f"q{votes}-choice": "a", f"q{votes}-rev": 0})
-    assert clash.status_code == 410, "the page is loaded anew and its browser keeps the answer"
-    revs = {f"q{slot}-rev": 0 for slot in slots.values()} | {
-        f"q{votes}-rev": 1,
-        f"q{votes}-choice": "b",
-    }
-    client.post(f"/attempts/{running.pk}/drafts/", {f"q{number}-value": "?", f"q{number}-rev": 0})
-    sent = revs | {"submit_key": running.submit_key, f"q{number}-value": "a hundred", "do": "save"}
-    shown = client.post(f"/attempts/{running.pk}/submit/", sent)
-    assert shown.status_code == 422
-    assert f"Question {number}: a hundred" in shown.content.decode()
-    assert "2 of 8 questions answered so far" in shown.content.decode()
-    QuizSchedule.objects.filter(pk=held.pk).update(closes_at=timezone.now())
-    shown = client.get(f"/attempts/{running.pk}/").content.decode()
-    assert "How many votes make a leader" in shown
-    assert running.items.get(slot=votes).draft == "b"
-
-
-def test_what_is_under_embargo_costs_three_queries(schedule, alice, django_assert_num_queries):
-    schedule(alice)
-    with django_assert_num_queries(3):
-        assert len(embargoes.embargoed(timezone.now())) == 8

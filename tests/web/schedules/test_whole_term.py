@@ -1,13 +1,18 @@
 """A seeded term in which staff only ever accept the defaults, against a plain model.
 
+Each week has homework and a private exam. A second class takes them after the first, and the first
+is copied for next term in its first week.
+
 Students join late, are absent, get extra time and extensions, and send answers too late. Each has a
-twin who does the same but skips one more piece of work. Times are minutes since a quiz opened.
+twin who does the same but skips one more piece of work. Times are minutes since an exam opened.
 """
 
+import re
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from decimal import Decimal
 from random import Random
+from statistics import mean
 
 import pytest
 from bs4 import BeautifulSoup
@@ -15,13 +20,15 @@ from django.db import connection
 
 from academy.classes import members
 from academy.classes.models import JoinMethod
-from academy.gradebook import consistency, final_grades
-from academy.quiz_management import scheduling
+from academy.gradebook import categories, consistency, final_grades
+from academy.planning import copies
+from academy.quiz_management import graded_items, releases, scheduling
 from academy.quizzes import tasks
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.refusals import AttemptOver
 from academy.quizzes.schedules import policy
-from lessons.models import Quiz
+from lessons.content import privacy
+from lessons.content.route_lines import Line
 from lessons.publishing import revisions
 from tests import rule_cases
 from tests.grade_cases import add_marked_column, mark
@@ -32,7 +39,7 @@ from tests.tiers import sample
 pytestmark = pytest.mark.django_db
 WEEKS, LIMIT, CLOSING, EXTENSION = 3, 20, 25, 600
 BEFORE_MARKING, AFTER_MARKING = 1, 6
-ESSAY = WEEKS  # the last piece of work is a column by hand
+ESSAY = 2 * WEEKS  # the last piece of work is a column by hand
 GIVEAWAYS = ("Two majorities share a server", "Two candidates could", "Three of five is the least")
 DATED_COLUMNS = """
     SELECT table_name, string_agg(format('%1$I = %1$I - %%(by)s', column_name), ', ')
@@ -49,9 +56,9 @@ class Sitting:
     late_by: int  # minutes after the deadline at which the second answer arrives
 
     def compute_mark(self, is_forgiven):
-        """By default, a late answer is accepted unless its student could have seen their mark."""
+        """By default, a late answer is accepted, since its student has seen no mark."""
         first, second = (answer == "b" for answer in self.answers)
-        return 50 * (first or is_forgiven) + 50 * (second and self.late_by != AFTER_MARKING)
+        return 50 * (first or is_forgiven) + 50 * second
 
 
 @dataclass(frozen=True)
@@ -59,7 +66,8 @@ class Student:
     name: str
     first_week: int
     factor: int
-    work: tuple  # a Sitting for each week, and the essay's points; None where they skip it
+    # Each week's Sitting, each week's homework, and the essay's points. None where they skip it.
+    work: tuple
 
     def find_closing(self, week):
         sitting = self.work[week]
@@ -82,7 +90,9 @@ class Student:
             for week, one in enumerate(self.work[:WEEKS])
             if week >= self.first_week
         ]
-        return (sum(marks) + (self.work[ESSAY] or 0)) / (len(marks) + 1)
+        homework = [100 * (one == "b") for one in self.work[WEEKS + self.first_week : ESSAY]]
+        kept = sorted([*homework, self.work[ESSAY] or 0])[1:]
+        return 0.3 * mean(kept) + 0.7 * mean(marks)
 
 
 def draw_pair(rng, name, first_week):
@@ -95,7 +105,8 @@ def draw_pair(rng, name, first_week):
         )
 
     attends = [week >= first_week and rng.random() < 0.85 for week in range(WEEKS)]
-    work = [*(draw_sitting() if is_there else None for is_there in attends), rng.randrange(101)]
+    work = [draw_sitting() if is_there else None for is_there in attends]
+    work += [*(rng.choice("abb") if is_there else None for is_there in attends), rng.randrange(101)]
     student = Student(name, first_week, rng.choice([1, 2]), tuple(work))
     work[rng.choice([at for at, one in enumerate(work) if one is not None])] = None
     return student, replace(student, name=f"{name}-twin", work=tuple(work))
@@ -118,13 +129,10 @@ def press_default(client, address, selector):
 
 class Term:
     def __init__(self, school, instructor, person, as_user):
-        self.school, self.instructor, self.person, self.as_user = (
-            school,
-            instructor,
-            person,
-            as_user,
-        )
-        self.ines, self.users = as_user(instructor), {}
+        self.school, self.instructor = school, instructor
+        self.person, self.as_user = person, as_user
+        self.ines, self.users, self.attempts = as_user(instructor), {}, {}
+        categories.add_defaults(school)
         with connection.cursor() as cursor:
             cursor.execute(DATED_COLUMNS)
             updates = (f"UPDATE {table} SET {columns}" for table, columns in cursor.fetchall())
@@ -149,7 +157,23 @@ class Term:
         members.enrol(self.school, user, JoinMethod.CODE)
         self.school.memberships.filter(user=user).update(time_factor=student.factor)
 
-    def play_week(self, week, quiz):
+    def set_week(self, week):
+        """The exam gets its real dates when its turn comes."""
+        due_at = policy.now() + timedelta(days=30)
+        return [
+            graded_items.grade(self.school, Line("quiz", f"{kind}-{week}"), due_at=due_at)
+            for kind in ("homework", "exam")
+        ]
+
+    def do_homework(self, week, homework):
+        for student, user in self.users.items():
+            if answer := student.work[WEEKS + week]:
+                for tried in ("a", answer):
+                    attempt = lifecycle.begin(user, homework.quiz)
+                    rule_cases.finish(attempt, **{f"own-{week}": tried})
+        graded_items.move(homework, due_at=policy.now())
+
+    def play_week(self, week, held):
         opens_at = policy.now()
 
         def at(minutes):
@@ -157,8 +181,7 @@ class Term:
 
         rules = {"opens_at": opens_at, "due_at": at(CLOSING), "closes_at": at(CLOSING)}
         rules |= {"time_limit_s": 60 * LIMIT}
-        worth = {"points": Decimal(100), "weight": Decimal(1)}
-        held = scheduling.set_quiz(self.school, quiz, rules=rules, **worth)
+        held = scheduling.change(held, rules=rules, points=Decimal(100), weight=held.column.weight)
         events, attempts, minute = [(CLOSING + 1, "", None), (7 * 24 * 60, "", None)], {}, 0
         for student, user in self.users.items():
             if sitting := student.work[week]:
@@ -180,10 +203,22 @@ class Term:
                 self.end(attempts[student], student.work[week])
             self.check_keys(attempts, week, minute)
         self.mark_what_has_ended()
-        assert all(map(self.sees_key, attempts.values()))
-        late = f"/classes/{self.school.pk}/quizzes/{held.pk}/late/"
-        press_default(self.ines, late, "form[action$='/accept/']")
-        return held
+        press_default(self.ines, self.locate(held, "late"), "form[action$='/accept/']")
+        for step in ("marks", "release"):
+            self.ines.post(self.locate(held, "release"), {"do": step, "sure": "yes"})
+        self.attempts[week] = list(self.school.attempts.filter(quiz=held.quiz, state="graded"))
+
+    def locate(self, held, page):
+        return f"/classes/{self.school.pk}/quizzes/{held.pk}/{page}/"
+
+    def shows_keys(self, week):
+        """After the instructor has released what Needs you offers. Every paper and mark shows."""
+        for held in releases.list_completable(self.school):
+            self.ines.post(self.locate(held, "release"), {"do": "omitted"})
+        for attempt in self.attempts[week]:
+            page = self.as_user(attempt.user).get(f"/attempts/{attempt.pk}/").text
+            assert "How many votes" in page and '<b class="mark">' in page
+        return set(map(self.sees_key, self.attempts[week]))
 
     def check_keys(self, attempts, week, minute):
         last = max(student.find_end(week) for student in self.users)
@@ -231,24 +266,49 @@ class Term:
         return {student: float(grades[user.pk].calculated) for student, user in self.users.items()}
 
 
+def write_week(week):
+    def write_quiz(name, *questions):
+        renamed = (VOTES.replace("q-votes", f"q-{one}-{week}") for one in questions)
+        return quiz_of(*renamed).replace("check-9-1", f"{name}-{week}")
+
+    homework = re.sub("|".join(GIVEAWAYS), "So", write_quiz("homework", "own"))
+    return homework + privacy.make_private(write_quiz("exam", "first", "second"), f"exam-{week}")
+
+
 @pytest.mark.parametrize("seed", sample(range(8), 1))
-def test_a_term_with_the_defaults(seed, taught, instructor, person, as_user, lesson_source):
-    rng, term = Random(seed), Term(taught(), instructor, person, as_user)
-    pairs = [draw_pair(rng, f"s{at}", week) for at, week in enumerate((0, 0, rng.randrange(1, 3)))]
-    forgiven = [week for week in range(WEEKS) if rng.random() < 0.4]
+def test_two_classes_and_a_copy_with_the_defaults(
+    seed, taught, instructor, person, as_user, lesson_source
+):
+    rng = Random(seed)
+    early, late = (Term(taught(name=name), instructor, person, as_user) for name in "AB")
+    pairs = {
+        early: [draw_pair(rng, "s0", 0), draw_pair(rng, "s1", rng.randrange(1, 3))],
+        late: [draw_pair(rng, "s2", 0)],
+    }
+    forgiven = {term: [week for week in range(WEEKS) if rng.random() < 0.4] for term in pairs}
     for week in range(WEEKS):
-        for student in (one for pair in pairs for one in pair if one.first_week == week):
-            term.enrol(student)
-        names = (f"q-first-{week}", f"q-second-{week}")
-        questions = quiz_of(*(VOTES.replace("q-votes", name) for name in names))
-        source = lesson_source(
-            f"9.{week + 1}", extra=questions.replace("check-9-1", f"week-{week}")
-        )
-        revisions.take_file(source)
-        held = term.play_week(week, Quiz.objects.get(name=f"week-{week}"))
-        if week in forgiven and held.quiz.attempts.exists():
-            rule_cases.apply(rule_cases.plan_rule(held, f"first-{week}", "full_credit"))
-    essay = add_marked_column(term.school, "Essay", {})
+        revisions.take_file(lesson_source(f"9.{week + 1}", extra=write_week(week)))
+        work = {term: term.set_week(week) for term in pairs}
+        if week == 0:
+            next_year = policy.now().date() + timedelta(days=365)
+            copies.copy(early.school, instructor, name="C", opens_on=next_year, time_zone="UTC")
+        for term, (homework, exam) in work.items():
+            for student in (one for pair in pairs[term] for one in pair if one.first_week == week):
+                term.enrol(student)
+            term.do_homework(week, homework)
+            term.play_week(week, exam)
+            if week in forgiven[term] and term.attempts[week]:
+                rule_cases.apply(rule_cases.plan_rule(exam, f"first-{week}", "full_credit"))
+            is_free = term is late and week > 0
+            assert early.shows_keys(week) | term.shows_keys(week) <= {is_free}
+    for term in pairs:
+        check_grades(term, pairs[term], forgiven[term], rng)
+
+
+def check_grades(term, pairs, forgiven, rng):
+    essay = add_marked_column(
+        term.school, "Essay", {}, category=term.school.categories.get(name="Homework")
+    )
     for student, user in term.users.items():
         if student.work[ESSAY] is not None:
             mark(essay, user, rng.randrange(101))
