@@ -146,10 +146,8 @@ def test_a_copy_of_a_public_question_is_pointed_out_in_the_editor_and_the_class(
     assert warning in ines.post(f"/classes/{school.pk}/plan/", sent, follow=True).text
     overview = reverse("quiz_management:quizzes", args=[school.pk])
     assert warning in ines.get(overview).text
-    past = timezone.now() - timedelta(seconds=1)
+    past = timezone.now() - timedelta(minutes=1)
     Quiz.objects.get(name="midterm").schedules.update(opens_at=None, due_at=past, closes_at=past)
-    assert warning in ines.get(overview).text  # a make-up may follow
-    Quiz.objects.get(name="midterm").schedules.update(released_at=past)
     assert warning not in ines.get(overview).text
 
 

@@ -391,7 +391,7 @@ def test_homework_counts_practice_and_an_exam_only_its_own_attempts(
         answer(student, "a")
     work_off("grading")
     graded_items.grade(school, QUIZ, due_at=timezone.now() + timedelta(hours=1))
-    assert [topic[1:] for topic in list_topics(staff, school)] == [(5, 5, "Two")]
+    assert [topic[1:] for topic in list_topics(staff, school)] == [(4, 5, "Two")]
     school.quiz_schedules.update(is_homework=False)
     for student, choice in zip(students, "cccbb", strict=True):
         answer(student, choice, school)

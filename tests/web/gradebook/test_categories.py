@@ -175,8 +175,8 @@ def test_a_new_class_weighs_homework_30_and_exams_70_by_their_minutes(ines, alic
     quiz = Quiz.objects.get()
     for line, points in ((Line("quiz", quiz.name), 10), (Line("exercise", "echo"), 100)):
         mark(graded_items.grade(made, line, due_at=due_at).column, alice, points)
-    for minutes, points in ((30, 100), (90, 20)):
-        exam = Quiz.objects.create(name=minutes, title=minutes, slots=quiz.slots, is_exam=True)
+    for name, minutes, points in (("midterm", 30, 100), ("final", 90, 20)):
+        exam = Quiz.objects.create(name=name, title=name, slots=quiz.slots, is_exam=True)
         rules = {"time_limit_s": 60 * minutes}
         schedule = scheduling.set_quiz(made, exam, rules=rules, points=Decimal(100))
         mark(Column.objects.get(schedule=schedule), alice, points)

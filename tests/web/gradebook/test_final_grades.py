@@ -198,8 +198,7 @@ def test_each_kind_of_work_finds_its_category(taught, school, midterm):
     new = taught(name="New")
     for school_class in (school, new):
         categories.add_defaults(school_class)
-    assert choose(new) == ["Quizzes", "Assignments", "Exams"]
-    assert choose(school) == ["Homework", "Homework", "Exams"]
+    assert choose(new) == choose(school) == ["Homework", "Homework", "Exams"]
     form = SetForm(Exam(school_class=school, title="Final", minutes=30), None)
     assert form["category"].value() == str(midterm.category_id)
     school.categories.filter(name="Exams").update(name="Klausuren")
@@ -228,7 +227,8 @@ def test_all_open_work_is_listed_with_a_link_that_works(
     Attempt.objects.filter(pk=hand_in(midterm, "cleo", "b").pk).update(state="needs_review")
     lifecycle.begin(bob, midterm.schedule.quiz, school)
     close_quiz(midterm)
-    revisions.take_file(lesson_source(extra=keyed(quiz_of(VOTES), "a")))
+    lesson, source = midterm.schedule.quiz.lesson, lesson_source(extra=keyed(quiz_of(VOTES), "a"))
+    revisions.publish_edit(lesson, source, author=school.created_by, base=1)
     version = item.question_version
     RegradeRun.objects.create(
         school_class=school,

@@ -46,7 +46,7 @@ def ines(as_user, instructor):
 def quiz(school, lesson_source):
     revisions.take_file(lesson_source(extra=quiz_of(VOTES)))
     worth = {"points": Decimal(100), "weight": Decimal(1)}
-    rules = {"attempts_max": 2, "results": "at_once"}
+    rules = {"attempts_max": 2, "results": "at_once", "grace_s": 0}
     return scheduling.set_quiz(school, Quiz.objects.get(), rules=rules, **worth).column
 
 

@@ -240,6 +240,7 @@ def test_our_shop_stands_in_until_the_student_has_their_own(alice, as_user):
     hers = as_user(alice)
     night = search(hers)
     assert night.is_ours and night.drawing == plain(DESIGN)
+    night.delete()
     pass_brief(alice, "shop-6", drawing=plain(DESIGN))
     assert not search(hers).is_ours
 

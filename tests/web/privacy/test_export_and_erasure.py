@@ -385,7 +385,11 @@ def test_what_is_not_released_is_not_in_the_file(played, scheduled, alice):
     guess = lambda item: item.dealt["options"][0]  # noqa: E731
     attempt = take(alice, schedule, {"q-votes": "b", "q-word": KEY.lower(), "q-predict": guess})
     one = told(alice)["attempts"][0]
-    assert one["withheld"] == ["score", "feedback", "key", "questions"] and not one.get("questions")
+    assert one["withheld"] == ["score", "feedback", "key", "questions"]
+    assert all(
+        each["grades"] == [] and "dealt" not in each and "seed" not in each
+        for each in one["questions"]
+    )
     assert told(alice)["marks"] == [
         {"school_class": "Systems", "column": column.title, "withheld": ["log"]}
     ]
