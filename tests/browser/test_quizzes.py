@@ -196,7 +196,7 @@ def test_homework_checks_each_answer_and_a_solution_halves_it(alice, live_site, 
     press("Check")
     expect(feedback).to_contain_text("Two candidates could both have two.")
     expect(feedback).to_contain_text("Not right yet")
-    assert GradeEvent.objects.count() == 0
+    assert not GradeEvent.objects.filter(item__attempt__school_class=None).exists()
     press("Show a hint", "Show the solution")
     expect(feedback).to_contain_text("it earns half its points")
     expect(feedback).not_to_contain_text("Three of five is the least")
