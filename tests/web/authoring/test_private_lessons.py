@@ -113,14 +113,14 @@ def test_a_colleagues_class_gets_it_only_once_it_is_shared(ines, as_user, collea
         editing.start(school, None, timezone.localdate(), 1).weeks[0].pk,
         f"/classes/{school.pk}/",
     )
-    quizzes = reverse("quiz_management:set", args=[school.pk])
+    quizzes = reverse("quiz_management:set", args=[school.pk], query={"kind": "exam"})
     for key in ("lesson:9.2", "page:9.2/a", "quiz:midterm"):
         sent = {"do": "add", "keys": key, "week": week}
         assert "holding back" in jo.post(f"{home}plan/", sent, follow=True).text
-    for page in (quizzes, f"{home}plan/add/?week={week}"):
-        assert "(exam" not in jo.get(page).text
+    assert "(exam" not in jo.get(f"{home}plan/add/?week={week}").text
+    assert "(private" not in jo.get(quizzes).text
     ines.post(locate("audience"), {"audience": "classes"})
-    assert "(exam" in jo.get(quizzes).text
+    assert "(private" in jo.get(quizzes).text
     assert "Added 1 item" in jo.post(f"{home}plan/", sent, follow=True).text
 
 

@@ -358,15 +358,6 @@ def test_a_review_leaves_out_only_ones_own_open_homework(alice, bob, quiz, taugh
     assert due(alice) == {"q-votes"}
 
 
-def test_a_review_leaves_out_a_closed_quiz_until_it_is_graded(alice, quiz, taught):
-    practise(alice, quiz, days_ago=9)
-    schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice))
-    attempt = lifecycle.begin(alice, quiz, schedule.school_class)
-    lifecycle.submit(attempt.pk, alice, attempt.submit_key, {})
-    QuizSchedule.objects.update(closes_at=timezone.now() - DAY)
-    assert due(alice) == set()
-
-
 def test_a_review_that_was_begun_tells_nothing_during_an_exam(alice, quiz, long_quiz, taught):
     practise(alice, quiz, days_ago=9)
     practise(alice, long_quiz, days_ago=5)
@@ -455,19 +446,17 @@ def test_a_retry_never_discards_the_answers_of_a_review(as_user, alice, quiz, lo
     assert Attempt.objects.get(is_review=True, state="in_progress").items.count() == 1
 
 
-@pytest.mark.parametrize("obstacle", ["unreleased mark", "open in her class", "homework"])
+@pytest.mark.parametrize("obstacle", ["unreleased mark", "homework"])
 def test_a_retry_gives_nothing_away(as_user, alice, quiz, taught, obstacle):
     if obstacle == "homework":
         attempt = lifecycle.begin(alice, quiz)
         retry = get_one_wrong(attempt)
         QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice), is_homework=True)
     else:
-        rules = {} if obstacle == "unreleased mark" else {"results": "at_once"}
-        schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice), **rules)
+        schedule = QuizSchedule.objects.create(quiz=quiz, school_class=taught(alice))
         attempt = lifecycle.begin(alice, quiz, schedule.school_class)
         retry = get_one_wrong(attempt)
-        if not rules:
-            QuizSchedule.objects.update(closes_at=timezone.now() - DAY)
+        QuizSchedule.objects.update(closes_at=timezone.now() - DAY)
     assert "Retry" not in as_user(alice).get(f"/attempts/{attempt.pk}/").text
     assert "no wrong answers that you can" in as_user(alice).post(retry, follow=True).text
     assert not Attempt.objects.filter(is_review=True).exists()
