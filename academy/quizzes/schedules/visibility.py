@@ -47,8 +47,13 @@ ANSWERS_EXAM = "This run answers a question of an exam, so it cannot be shared."
 
 def find_hidden(user: Any, uids: Collection[str]) -> set[str]:
     """Those of the questions that this user must not be shown now, wherever they turn up."""
-    private = _list_private(sorted(uids)) if uids else []
+    private = _find_private(frozenset(uids)) if uids else []
     return _keep_closed(user, private) | list_being_written(user).intersection(uids)
+
+
+@read_once
+def _find_private(uids: frozenset[str]) -> list[str]:
+    return _list_private(sorted(uids))
 
 
 @compile_once
@@ -192,7 +197,7 @@ def why_closed(attempt: Attempt, *, is_saving: bool = False) -> str:
     does not stop a save, because staff can accept late answers.
     """
     if attempt.practice:
-        return PRIVATE if _keep_closed(attempt.user, _list_private(attempt.uids)) else ""
+        return PRIVATE if _keep_closed(attempt.user, _find_private(frozenset(attempt.uids))) else ""
     return SEALED if not is_saving and is_sealed(attempt) else ""
 
 
