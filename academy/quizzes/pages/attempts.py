@@ -144,9 +144,9 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
     page, why = describe_ending(found), visibility.why_closed(found)
     if found.practice and why:
         return render(request, "quizzes/closed.html", {"attempt": found, "why": why})
-    if why:
-        schedule = page["schedule"] = policy.schedule_of(found)
-        if schedule and found.is_over and not schedule.withholds_marks:
+    if why and (schedule := policy.schedule_of(found)):
+        page["awaits_release"] = schedule.awaits_release
+        if found.is_over and not schedule.withholds_marks:
             page |= describe_result(found) | {"rows": []}
         return render(request, "quizzes/receipt.html", page)
     page |= {"rows": [], "waits": presentation.waits(found)}

@@ -387,11 +387,12 @@ def test_practice_that_was_begun_before_tells_no_key_during_an_attempt_that_coun
         )
         .content.decode()
     )
-    assert "Submit your attempt in class first" in page and "Two majorities" not in page
+    assert "Submit your exam first" in page and "Two majorities" not in page
     lifecycle.submit(practice.pk, alice, practice.submit_key, right(practice))
     marks.grade(practice.pk)
     page = as_user(alice).get(f"/attempts/{practice.pk}/").content.decode()
-    assert "not shown" in page and "Two majorities" not in page and "answer-key" not in page
+    assert "Submit your exam first" in page
+    assert "Two majorities" not in page and "answer-key" not in page
 
 
 def test_an_archived_class_ends_what_was_in_progress(scheduled, alice, instructor):
@@ -474,7 +475,10 @@ def challenged(lesson_source, taught, alice):
     """
     revisions.take_file(lesson_source(extra=quiz_of(ELECT)))
     schedule = QuizSchedule.objects.create(
-        quiz=Quiz.objects.get(), school_class=taught(alice), time_limit_s=600
+        quiz=Quiz.objects.get(),
+        school_class=taught(alice),
+        time_limit_s=600,
+        released_at=timezone.now(),
     )
     attempt = lifecycle.begin(alice, schedule.quiz, schedule.school_class)
     first, second = (challenges.begin(attempt.items.get(), alice) for _ in range(2))

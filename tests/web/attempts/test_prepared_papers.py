@@ -88,7 +88,7 @@ def test_each_student_claims_a_paper_that_was_no_attempt_before(schedule, alice,
 @pytest.mark.quick
 def test_a_ready_paper_lets_nobody_in_early_or_from_outside(schedule, alice, instructor):
     ready = deal_ahead()
-    with pytest.raises(Refused, match="not set for you"):
+    with pytest.raises(Refused, match="no exam of yours"):
         begin(schedule, instructor)
     QuizSchedule.objects.update(opens_at=policy.now() + DAY / 2)
     with pytest.raises(Refused, match="not opened"):

@@ -91,6 +91,9 @@ def test_an_essay_is_marked_across_the_class(schedule, questions, as_user, alice
     assert {one.points for one in cell_values.load_cells(schedule.school_class).values()} == {4.5}
     page = as_user(alice).get(f"/attempts/{attempts[0].pk}/").text
     assert "<b>0.5 of 1</b> Gives a remedy" in page and "Say &lt;why&gt;." in page
+    assert "Two candidates" in page
+    schedule.school_class.quiz_schedules.update(omitted=["q-essay"])
+    page = as_user(alice).get(f"/attempts/{attempts[0].pk}/").text
     assert "Two candidates" not in page, "the guidance is part of the key"
     insight = f"/classes/{schedule.school_class_id}/insight/{schedule.pk}/"
     assert staff.get(insight).status_code == 200

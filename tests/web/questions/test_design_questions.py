@@ -109,6 +109,7 @@ def test_the_studio_asks_staff_about_its_question(begin, as_user, alice):
 
 def test_hidden_days_stay_hidden_until_feedback_is_released(begin, as_user, alice, client):
     attempt, hers = begin(), as_user(alice)
+    Question.objects.update(is_private=True)
     url = answer(hers, attempt, WEAK)
     hers.post(f"{url}judge/")
     judge_all()
@@ -132,7 +133,7 @@ def test_nothing_is_passed_on_during_an_attempt(begin, as_user, alice, bob):
     school = attempt.school_class_id
     assert as_user(bob).get(link).status_code == 404
     for url in (earlier, answer(hers, attempt, STRONG)):
-        assert "cannot be shared" in hers.post(f"{url}share/").text
+        assert "cannot be copied, shared" in hers.post(f"{url}share/").text
         assert hers.get(f"{url}export/").status_code == 302
         hers.post(f"{url}copy/")
         hers.post(f"{url}exhibit/", {"class": school})

@@ -137,7 +137,7 @@ def test_a_form_that_is_sent_twice_excludes_one_attempt(exam, ines, alice, sit):
 def test_dates_neither_claim_nor_erase_the_past(exam, ines, alice, bob, sit):
     set_make_up(ines, exam, bob)
     sit(bob)
-    change_rules(exam, results="closed")  # the closing before Bob's answers showed nothing then
+    change_rules(exam, results="closed", grace_s=0)  # the earlier closing showed nothing
     change_rules(exam, closes_at=timezone.now() + 60 * MINUTE, attempts_max=2)
     sit(alice)
     assert list_findings(exam) == [[], ["alice"]]

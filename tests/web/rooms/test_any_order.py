@@ -32,7 +32,7 @@ STEPS_MIN, STEPS_MAX = 30, 200
 WEIGHTS = {"begin": 4, "submit": 3, "reopen": 3, "make_up": 2, "mark": 2, "release": 0.2}
 WORDS = {  # by outcome, on the home page and in Progress
     "open": ("due next", "not done"),
-    "missed": ("missed", "overdue"),
+    "missed": ("missed", "missed"),
     "done": ("done", "done"),
     "excused": ("excused", "excused"),
 }

@@ -77,7 +77,7 @@ def test_a_dropped_student_is_a_stranger_to_the_class(left, school, alice, as_us
         assert client.get(f"/classes/{school.pk}/{page}").status_code == 404
     assert client.post(f"/classes/{school.pk}/answer/", {"do": "agree"}).status_code == 404
     assert "Systems" not in client.get("/classes/").text
-    with pytest.raises(Refused, match="not set for you"):
+    with pytest.raises(Refused, match="no exam of yours"):
         lifecycle.begin(alice, left.quiz, school)
 
 

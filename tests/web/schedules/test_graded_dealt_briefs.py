@@ -191,6 +191,7 @@ def test_a_student_learns_only_the_seed_of_a_missed_run(schedule, hers, alice, j
     item, url = begin(hers, schedule)
     witness, brief = draw_witness(hers, item, url), read_brief(item)
     submit(item)
+    QuizSchedule.objects.update(closes_at=timezone.now(), due_at=None, grace_s=0)
     watch = f"/attempts/{item.attempt_id}/1/design/watch/"
     hers.post(watch, {"day": brief.days[1].name})
     assert Run.objects.get().seed == brief.seeds[1]
