@@ -58,6 +58,10 @@ def follow_work(user_id: int, quiz_name: str = "") -> None:
         collect_results.enqueue(f"{user_id} {quiz_name}", user=user_id)
 
 
+def is_collecting(user_id: int, quiz_name: str) -> bool:
+    return collect_results.jobs.filter(key__in=[f"{user_id} {quiz_name}", f"{user_id} "]).exists()
+
+
 def resume_collecting(user_id: int, line: Line) -> None:
     """For a judge whose database role may not read the homework, nor add a job."""
     collect_results.make_due(f"{user_id} {name_quiz(line)}")

@@ -9,7 +9,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 from django_htmx.http import trigger_client_event
 
-from academy.quizzes.models import Attempt
+from academy.quizzes.homework import jobs
+from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.pages import available_quizzes
 from academy.quizzes.pages.available_quizzes import Offer
 from lessons.content.route_lines import Line
@@ -20,18 +21,28 @@ from lessons.routes.steps import Step, find_step
 PRACTICE = "practice"  # in the query of the dealt briefs' page: show it although it is an exam
 
 
-def list_offers(request: HttpRequest, quiz_name: str) -> list[Offer]:
-    """One for each class of the asker that has set it, the open ones first. All that is not set
-    costs one query in a request.
-    """
+def list_schedules(request: HttpRequest, quiz_name: str) -> list[QuizSchedule]:
+    """All that is not set costs one query in a request."""
     if "own_schedules" not in request.__dict__:
         request.__dict__["own_schedules"] = available_quizzes.schedules_of(request.user)
-    schedules = [one for one in request.__dict__["own_schedules"] if one.quiz.name == quiz_name]
+    return [one for one in request.__dict__["own_schedules"] if one.quiz.name == quiz_name]
+
+
+def list_offers(request: HttpRequest, quiz_name: str) -> list[Offer]:
+    """One for each class of the asker that has set it, the open ones first."""
+    schedules = list_schedules(request, quiz_name)
     if not schedules:
         return []
     own = available_quizzes.attempts_of(request.user, quiz__name=quiz_name, is_review=False)
     offers = available_quizzes.list_offers(request.user, schedules, own)
     return sorted(offers, key=lambda one: bool(one.refused))
+
+
+def describe_note(request: HttpRequest, quiz_name: str) -> dict[str, Any]:
+    """The job is looked for first, or a result could slip through between the two."""
+    is_set = any(one.is_homework for one in list_schedules(request, quiz_name))
+    is_coming = is_set and jobs.is_collecting(request.user.pk or 0, quiz_name)
+    return {"is_coming": is_coming, "offers": list_offers(request, quiz_name)}
 
 
 def divert(request: HttpRequest, line: Line) -> HttpResponse | None:
@@ -66,6 +77,4 @@ def announce_result(response: HttpResponse) -> HttpResponse:
 @never_cache
 def show_note(request: HttpRequest, name: str) -> HttpResponse:
     """The note of a page on which the asker works. It is empty for anybody outside the class."""
-    return render(
-        request, "quizzes/parts/assignment_note.html", {"offers": list_offers(request, name)}
-    )
+    return render(request, "quizzes/parts/assignment_note.html", describe_note(request, name))

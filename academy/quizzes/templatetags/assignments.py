@@ -15,11 +15,10 @@ register = template.Library()
 
 
 @register.inclusion_tag("quizzes/parts/assignment_note.html", takes_context=True)
-def assignment_note(context: Any, kind: Kind, slug: str, is_coming: bool = False) -> dict[str, Any]:
-    """Tells a student what their work on this page earns. `is_coming`: a mark may be on its way."""
+def assignment_note(context: Any, kind: Kind, slug: str) -> dict[str, Any]:
+    """Tells a student what their work on this page earns."""
     request = context.get("request")
-    offers = assignments.list_offers(request, name_quiz(Line(kind, slug))) if request else []
-    return {"offers": offers, "is_coming": is_coming}
+    return assignments.describe_note(request, name_quiz(Line(kind, slug))) if request else {}
 
 
 @register.simple_tag

@@ -67,7 +67,8 @@ def test_each_position_earns_its_best_answer_in_one_attempt(homework, hers, alic
     hers.post(f"{PAGE}begin/")
     items = rule_cases.map_items(Attempt.objects.get())
     assert "That’s right" in check(hers, items["votes"], {"choice": "b"}, headers=HTMX)
-    assert read_mark(homework, alice) == 50
+    assert "Counting" in hers.get(f"{PAGE}note/").text
+    assert read_mark(homework, alice) == 50 and "Counting" not in hers.get(f"{PAGE}note/").text
     practise(alice, votes="a", long="150")
     practise(alice, votes="a", long="1")
     assert (read_mark(homework, alice), read_mark(homework, bob)) == (100, None)
