@@ -11,7 +11,7 @@ from academy.planning import lesson_weeks, reach
 from academy.planning.catalogue import TASKS
 from academy.planning.catching_up import list_late_joiners
 from academy.planning.models import Plan
-from academy.planning.terms import Entry, Term, TermWeek, date_weeks, load_term
+from academy.planning.terms import GRADED, Entry, Term, TermWeek, date_weeks, load_term
 from labs import clock
 from lessons.models import Audience, Lesson
 
@@ -42,8 +42,9 @@ def group_tasks(week: TermWeek) -> list[tuple[str, list[str]]]:
     """The titles of the week's required practical work and graded quizzes, by kind."""
     due = [entry for entry in week.entries if entry.status != "optional"]
     tasks = [(kind, [entry.title for entry in due if entry.kind == kind]) for kind in TASKS]
-    graded = [entry.title for entry in due if entry.kind == "quiz" and entry.schedule]
-    return [(kind, titles) for kind, titles in [*tasks, ("assessment", graded)] if titles]
+    quizzes = [entry for entry in due if entry.kind == "quiz"]
+    graded = [(kind, [one.title for one in quizzes if one.status == kind]) for kind in GRADED]
+    return [(kind, titles) for kind, titles in [*tasks, *graded] if titles]
 
 
 @register.filter
