@@ -8,8 +8,6 @@ from academy.gradebook.models import GradebookEvent
 from academy.gradebook.numbers import format_points
 from academy.gradebook.standings import Standing
 
-SOLUTIONS = {"brief": "classmates’ designs in the gallery", "exercise": "a solution"}
-
 
 def name_decision(decision: GradebookEvent) -> str:
     if decision.points is None:
@@ -52,9 +50,7 @@ def warn_of_decision(standing: Standing) -> str:
 
 
 def describe_showing(standing: Standing, at: datetime, is_direct: bool) -> str:
-    quiz, name, when = standing.schedule.quiz, standing.enrolment.name, format_moment(at, standing)
-    if quiz.task:
-        return f"{name} opened {SOLUTIONS[quiz.line.kind]} on {when}"
+    name, when = standing.enrolment.name, format_moment(at, standing)
     return f"the solutions were shown to {name if is_direct else 'classmates'} on {when}"
 
 

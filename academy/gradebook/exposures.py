@@ -53,7 +53,7 @@ class Exposures:
             return None
         if (own := self._shown_at.get(user)) and own < at:
             return Exposure(own, is_direct=True)
-        first = None if self.schedule.quiz.task else self._first_shown_at
+        first = self._first_shown_at
         return Exposure(first, is_direct=False) if first and first < at else None
 
     def check(self, attempt: Attempt) -> Exposure | None:

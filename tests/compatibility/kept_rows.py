@@ -9,19 +9,23 @@ import psycopg
 # To these tables a later version adds rows by itself. All others have exactly the rows they had.
 GROWS = {"auth_group_permissions", "auth_permission", "django_content_type", "django_migrations"}
 GROWS |= {"classes_invitation"}  # gets a closed line for each member from a roster
+GROWS |= {"lessons_lessonrevision"}  # gets one that makes a graded quiz private
 # This table grows in one baseline only, and upgraded_room.py checks all of its rows.
 GROWS_IN = {("made_with_0.5.0", "quizzes_roomevent")}
 # Its rows become plans, which test_class_dates.py checks. The backups have none.
 REPLACED = "classes_classdate"
 # Columns that a migration removes or fills. Each migration has a test of its own.
 MIGRATED = {
-    ("quizzes_quizschedule", name)
-    for name in (
-        *("practice_open", "extends_dates", "kept_slots", "stand_ins", "hides_variants"),
-        *("score_when", "feedback_when", "key_when", "holds_results", "counts_gain"),
-    )
+    "classes_schoolclass": "opens_on closes_on",
+    "lessons_draft": "base saves",
+    "lessons_lesson": "published_id",
+    "lessons_question": "is_private",
+    "lessons_quiz": "is_exam",
+    "quizzes_quizschedule": """
+        practice_open extends_dates kept_slots stand_ins hides_variants score_when feedback_when
+        key_when holds_results counts_gain attempts_max kept_versions marks_released_at""",
 }
-MIGRATED |= {("classes_schoolclass", name) for name in ("opens_on", "closes_on")}
+MADE_PRIVATE = rb":exam: true\n"  # the only change to the text of a draft
 
 
 def rows(server, table, columns):
@@ -37,7 +41,8 @@ def count_kept_rows(backup, database_url, encrypted=()):
     """Fails if a row of the backup is missing or has changed. `encrypted` names each
     "table.column" that has only row numbers in the backup's tables.
     """
-    skipped = MIGRATED | {tuple(name.split(".")) for name in encrypted}
+    skipped = {(table, name) for table, names in MIGRATED.items() for name in names.split()}
+    skipped |= {tuple(name.split(".")) for name in encrypted}
     changes = {}
     with zipfile.ZipFile(backup) as archive, psycopg.connect(database_url) as server:
         tables = json.loads(archive.read("manifest.json"))["tables"]
@@ -50,6 +55,10 @@ def count_kept_rows(backup, database_url, encrypted=()):
             )
             grows = name in GROWS or (backup.parent.name, name) in GROWS_IN
             found = [row for row in found if not grows or row in kept]
+            if name == "lessons_draft":
+                found, kept = (
+                    [row.replace(MADE_PRIVATE, b"") for row in one] for one in (found, kept)
+                )
             changes |= {} if found == kept else {name: set(found) ^ set(kept)}
     assert not changes, str(changes)
     return sum(table["rows"] for table in tables.values())

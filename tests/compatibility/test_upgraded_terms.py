@@ -19,6 +19,9 @@ TERM = json.loads((MADE_LAST / "expected.json").read_text(encoding="utf-8"))
 ARCHIVE_OWN_LABS = "from labs.runs.versions import archive_own_labs; archive_own_labs()"
 PLANNED = HERE / "made_with_ece786c4"
 PLAN = json.loads((PLANNED / "expected.json").read_text(encoding="utf-8"))
+# His class grades both quizzes, so they have become private, and are on no route but its plan.
+BOB = PLAN["routes_and_progress"]["bob"]
+BOB["steps"] = [step for step in BOB["steps"] if not step.startswith("quiz ")]
 
 
 @pytest.fixture(scope="module")

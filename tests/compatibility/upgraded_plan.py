@@ -44,7 +44,8 @@ def plan():
         {
             "days": [str(week.first_day), str(week.due_at), week.is_holiday],
             "entries": [
-                f"{one.key} {one.status} from {one.opens_at} to {one.due_at} or {one.closes_at}"
+                f"{one.key} {'graded' if one.schedule else one.status} "
+                f"from {one.opens_at} to {one.due_at} or {one.closes_at}"
                 for one in week.entries
             ],
         }

@@ -4,17 +4,15 @@ import json
 
 from django.test import Client
 
-from academy.classes.models import SchoolClass
 from academy.exercises import stories
 from academy.exercises.models import Submission
 from academy.learning.models import SharedReport
-from academy.quizzes.attempts import lifecycle
 from academy.studio import briefs
 from academy.studio.chapters.shops import read_shop
 from academy.studio.models import Design, Judgement
 from labs.models import Run
 from lessons.content.media import names_in
-from lessons.models import Draft
+from lessons.models import Draft, QuestionVersion
 from tests.compatibility.upgraded_course import list_unread_pages, locate_editor
 from tests.compatibility.upgraded_room import replay_run
 from tests.compatibility.upgraded_site import client_of, watch
@@ -65,11 +63,10 @@ def read_witness():
     return [settings["failover"], settings["witness"]]
 
 
-def deal_brief():
-    """Bob starts only after the upgrade."""
-    school = SchoolClass.objects.get()
-    attempt = lifecycle.begin(user("bob"), school.quiz_schedules.get().quiz, school)
-    brief = briefs.asked_by(attempt.items.get().question_version).brief
+def read_edition():
+    """Homework follows the library, and the edition that was set still opens."""
+    versions = QuestionVersion.objects.filter(question__uid="brief_bank")
+    brief = briefs.asked_by(versions.earliest("pk")).brief
     return [brief.budget_dollars, bool(brief.objectives.no_duplicates)]
 
 
@@ -107,7 +104,7 @@ def survey():
         "showcase": read_showcase(),
         "advice": read_advice(),
         "witness": read_witness(),
-        "edition": deal_brief(),
+        "edition": read_edition(),
         "story": read_story(),
         "import": publish_import(),
         "unread": list_unread_pages(user("cleo")),

@@ -105,8 +105,10 @@ def pictures():
 
 def draft():
     editor = page("ines", f"/admin/lessons/lesson/{Lesson.objects.get().pk}/change/")
+    source = editor.select_one("textarea[name=source]").text.strip()
+    assert ":exam: true\n" in source, "publishing it would expose the questions of an exam"
     return {
-        "source": digest(editor.select_one("textarea[name=source]").text.strip().encode()),
+        "source": digest(source.replace(":exam: true\n", "").encode()),
         "note": editor.select_one("[name=note]")["value"],
         "is_public": "Not ready yet" in get("alice", "/lessons/9.4/").text,
     }

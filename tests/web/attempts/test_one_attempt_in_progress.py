@@ -76,4 +76,4 @@ def test_an_upgrade_keeps_the_answers_of_attempts_that_were_begun_twice(
     marks.grade(older.pk)
     [marked] = marks.graded([older])[older.pk]
     assert (marked.final.answer, marked.grade.fraction) == ("b", 1)
-    assert "because the quiz was started twice" in as_user(alice).get(f"/attempts/{older.pk}/").text
+    assert "because it was started twice" in as_user(alice).get(f"/attempts/{older.pk}/").text

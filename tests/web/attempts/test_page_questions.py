@@ -125,7 +125,7 @@ def test_only_the_first_try_is_evidence(publish, as_user, alice, taught):
     [first] = results.list_first_answers(version, [], is_practice=True)
     assert (first.answer, first.fraction) == ("a", 0)
     page = steps.list_steps(steps.EVERYTHING, steps.outline_lessons(Lesson.objects.all()))[0]
-    entry = SimpleNamespace(kind="page", schedule=None, steps=[page])
+    entry = SimpleNamespace(kind="page", is_exam=False, steps=[page])
     quizzes = topics.map_quizzes([entry], load_shapes())
     given = topics.read_answers(taught(alice), quizzes, [alice.pk], [alice.pk])
     assert given["here", version.pk] == [(True, '"a"')]
@@ -239,7 +239,7 @@ def test_reading_costs_the_same_queries_for_any_number_of_questions(publish, as_
         with CaptureQueriesContext(connection) as queries:
             client.get(PAGE)
         counts.append(len(queries))
-    assert counts[0] >= counts[1] == counts[2]
+    assert counts[0] + 3 >= counts[1] == counts[2]  # the quizzes, their questions and the answers
 
 
 def test_a_draw_takes_the_lessons_own_questions(publish, as_user, instructor, taught):

@@ -185,8 +185,12 @@ def test_nothing_is_told_while_an_exam_asks_the_student_the_question(
         challenges.verify(item, challenges.begin(item, alice))
     exam = QuizSchedule.objects.create(quiz=practice.quiz, school_class=taught(alice))
     lifecycle.begin(alice, exam.quiz, exam.school_class)
-    for how in ({"headers": HTMX}, {}):
-        told = check(as_user(alice), item, answer, **how)
+    form = {f"q{one.slot}-rev": one.draft_rev for one in practice.items.all()} | fields(
+        item, answer
+    )
+    for headers in (HTMX, {}):
+        address = f"/attempts/{practice.pk}/{item.slot}/check/"
+        told = as_user(alice).post(address, form, headers=headers).text
         assert "Submit your exam first" in told
         assert right not in told and " of 1</b>" not in told and " of 2</b>" not in told
     page = as_user(alice).post(

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 from bs4 import BeautifulSoup
+from django.db.models.functions import Now
 from django.test import Client
 from django.utils import timezone
 
@@ -103,6 +104,7 @@ def test_an_earlier_draft_is_not_marked_in_place_of_an_unreadable_one(schedule):
     assert "cannot be read as a number" in outcome["heard"]
     page.run_out()
     assert page.points[0] == 0
+    QuizSchedule.objects.update(released_at=Now())
     assert page.read().select_one("#q1-value")["value"] == "150 or <b>75"
     assert "No answer was given" not in page.read().select_one("#q1").text
 
@@ -149,8 +151,10 @@ def test_an_unreadable_answer_is_submitted_only_after_a_warning(schedule, header
     assert page.points == [0, 1]
 
 
-def test_starting_a_challenge_saves_the_other_answers_of_the_form(schedule, lesson_source):
-    revisions.take_file(lesson_source(extra=quiz_of(LONG, ELECT)))
+def test_starting_a_challenge_saves_the_other_answers_of_the_form(
+    schedule, lesson_source, instructor
+):
+    publish_as(instructor, lesson_source(extra=quiz_of(LONG, ELECT)))
     schedule.refresh_from_db()
     page = Page(schedule)
     fields = page.fill({1: "150"}) | {"q2-rev": 0, "submit_key": page.attempt.submit_key}

@@ -312,11 +312,10 @@ def test_asking_again_deals_other_practice_variants(hall):
     assert {dealing.find_purpose(question, id) for id in variants} == {dealing.Purpose.PRACTICE}
 
 
-def test_an_exam_takes_its_question_off_the_projector_too(hall):
+def test_a_private_question_is_taken_off_the_projector_too(hall):
     hall.present()
     hall.step(QUESTION)
-    set_exam(Question.objects.get(uid="q-trip"), hall.school)
-    QuizSchedule.objects.update(hides_variants=True)
+    Question.objects.filter(uid="q-trip").update(is_private=True)
     assert "round trip" not in hall.watch() + hall.ines.get(hall.path).text
     hall.step(FIGURE)
     assert hall.step("next").slide == "diagram:1"

@@ -31,7 +31,7 @@ from academy.quizzes.models import (
     ResponseEvent,
     State,
 )
-from academy.quizzes.schedules import policy
+from academy.quizzes.schedules import kept_questions, policy
 from labs import runs
 from labs.models import Run
 from labs.replay import challenges as lab_challenges
@@ -559,6 +559,7 @@ def test_who_was_asked_by_another_quiz_is_not_in_alpha_and_stays_in_the_rest(pub
     quiz = publish(single(1, "b"), single(2, "b"))
     sat(quiz, *({"q-1": "b", "q-2": "ab"[n % 2]} for n in range(10)))
     publish(single(1, "b"), single(2, "b"), single(3, "b"))
+    kept_questions.adopt_changes(QuizSchedule.objects.get())
     found = measures.of_quiz(QuizSchedule.objects.get())
     assert (found.n, found.test) == (10, None)
     assert {one.uid for one in found.questions} == {"q-1", "q-2"}

@@ -3,7 +3,6 @@
 import base64
 import json
 import re
-from datetime import timedelta
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -223,7 +222,7 @@ def test_results_group_variants_and_wait_for_a_colleagues_exam(ines, carl, taugh
         marks.grade(attempt.pk)
     assert sorted(line.count for line in read_result(ines).table.lines if line.count) == [3, 7]
     assert read_result(carl).table.n == 0
-    QuizSchedule.objects.update(closes_at=timezone.now() - timedelta(seconds=1))
+    QuizSchedule.objects.update(closes_at=timezone.now(), grace_s=0)
     assert read_result(carl).facility * 10 == 3
 
 
