@@ -16,9 +16,10 @@ REQUESTS_MAX = 2_500  # of a class
 
 
 def is_guarded(school_class: SchoolClass) -> bool:
-    """Whether newcomers need approval, as they do once there is a roster or a graded attempt."""
+    """Whether newcomers need approval, as they do once there is a roster or an exam's attempt."""
     listed = school_class.memberships.filter(how__in=[JoinMethod.ROSTER, JoinMethod.PLATFORM])
-    signs = (school_class.invitations, school_class.attempts, listed, school_class.vacancies)
+    begun = school_class.attempts.exclude(finalize_reason="copied")  # which homework is not
+    signs = (school_class.invitations, begun, listed, school_class.vacancies)
     return any(rows.exists() for rows in signs)
 
 

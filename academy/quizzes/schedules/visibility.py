@@ -36,6 +36,8 @@ from lessons.questions.model import VARIANT
 
 SHOWS_NOTHING = Policy(results=Results.RELEASE)
 PRIVATE = "These questions are private, so you cannot practise them."
+UNPUBLISHED = "No published lesson contains this quiz, so it cannot be practised."
+NOT_OPEN = "The lesson of this quiz is not open to you, so you cannot practise it."
 HAND_IN_FIRST = "Practice shows the right answers. Submit your exam first."
 BEING_ASKED = "You have this very puzzle in a self-test or a quiz. Submit that first."
 SEALED = "You can see this again when the solutions of the exam are shown."
@@ -153,14 +155,14 @@ def is_mere_practice(attempt: Attempt) -> bool:
 
 
 def why_no_practice(user: Any, quiz: Quiz) -> str:
-    """Why this user must not practise this quiz now, or "" if they may. Homework goes on in its
-    class if its lesson is withdrawn, or no longer has it.
+    """Why this user must not practise this quiz now, or "" if they may. Homework that has opened
+    needs no lesson, which may be held back or withdrawn, or no longer have it.
     """
-    if quiz.lesson is None or not quiz.is_asked or quiz.lesson.withdrawn_id:
-        if quiz.task or not list_open_homework(user, quiz.name):
-            return "No published lesson contains this quiz, so it cannot be practised."
-    elif not may_read_quiz(user, quiz):
-        return "The lesson of this quiz is not open to you, so you cannot practise it."
+    is_published = quiz.lesson is not None and quiz.is_asked and not quiz.lesson.withdrawn_id
+    if not (is_published and may_read_quiz(user, quiz)):
+        own = [] if quiz.task else list_open_homework(user, quiz.name)
+        if not any(policy.for_user(one, user).is_open(policy.now()) for one in own):
+            return NOT_OPEN if is_published else UNPUBLISHED
     if quiz.is_exam and _keep_closed(user, quiz.uids):
         return PRIVATE
     return HAND_IN_FIRST if quiz.uids & list_being_written(user) else ""

@@ -3,8 +3,9 @@ from typing import Any
 
 from django import template
 
+from academy.quizzes.homework import help
 from academy.quizzes.homework.copies import Copy
-from academy.quizzes.models import Attempt, AttemptItem
+from academy.quizzes.models import Attempt, AttemptItem, Help
 from academy.quizzes.pages import assignments
 from academy.quizzes.pages.presentation import Row
 from academy.quizzes.schedules.visibility import is_mere_practice, list_open_homework
@@ -36,3 +37,15 @@ def has_essay(rows: Iterable[Row]) -> bool:
 @register.filter
 def goes_unread(item: AttemptItem | None) -> bool:
     return bool(item and is_mere_practice(item.attempt))
+
+
+@register.filter
+def is_homework(practice: Attempt) -> bool:
+    return not is_mere_practice(practice)
+
+
+@register.filter
+def is_halved(item: AttemptItem) -> bool:
+    """Whether its student has taken the solution of this variant in their homework."""
+    subject = help.name_subject(item.question_version.question.uid, item.dealt)
+    return Help.objects.filter(user=item.attempt.user_id, subject=subject).exists()

@@ -7,7 +7,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
-from academy.classes import members
+from academy.classes import door, members
 from academy.classes.models import JoinMethod
 from academy.gradebook import consistency
 from academy.learning import reviews
@@ -76,6 +76,11 @@ def test_each_position_earns_its_best_answer_in_one_attempt(homework, hers, alic
     assert [item.draft for item in copy.items.order_by("slot")] == ["b", "150"]
     assert "Your best result is <b>100 %</b>" in hers.get(PAGE).text
     assert consistency.check_class(homework.school_class).differences == []
+
+
+def test_a_result_does_not_close_the_door(homework, school, alice):
+    practise(alice, votes="b")
+    assert list_copies(homework, alice) and not door.is_guarded(school)
 
 
 def test_nobody_begins_an_attempt_in_the_class(homework, hers):
@@ -148,6 +153,7 @@ def test_a_solution_asks_first_and_halves_that_question(homework, hers, alice, b
     asked = ask(hers, items["votes"], "solution")
     assert "solution-for-half" in asked and KEY not in asked
     assert KEY in ask(hers, items["votes"], "solution-for-half")
+    assert "Half of that counts" in check(hers, items["votes"], {"choice": "b"}, headers=HTMX)
     practise(alice)
     practise(alice, votes="b", long="150")
     practise(bob, votes="b", long="150")

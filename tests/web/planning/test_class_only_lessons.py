@@ -187,8 +187,10 @@ def test_a_quiz_that_is_set_can_be_taken_without_opening_its_lesson(own, school,
     schedule = graded_items.grade(school, Line("quiz", quiz.name), due_at=ahead(days=1))
     assert "Zebra clocks" not in hers.get("/quizzes/check-9-1/").text
     assert terms.list_terms(alice)[0].find("quiz:check-9-1").url == "/quizzes/check-9-1/"
-    hers.post("/quizzes/check-9-1/begin/", {"class": school.pk})
-    assert Attempt.objects.get().school_class == school and not can_read(hers)
+    for opens_at, begun in (ahead(hours=1), 0), (None, 1):
+        school.quiz_schedules.update(opens_at=opens_at)
+        hers.post("/quizzes/check-9-1/begin/")
+        assert Attempt.objects.count() == begun and not can_read(hers)
     Attempt.objects.update(state="abandoned")
     graded_items.ungrade(schedule)
     with pytest.raises(Refused, match="not open to you"):
