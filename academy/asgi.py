@@ -18,7 +18,7 @@ django.setup(set_prefix=False)
 
 from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 
-from academy.invigilation.socket_holds import HoldSockets  # noqa: E402
+from academy.exams.invigilation.socket_holds import HoldSockets  # noqa: E402
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
 from academy.monitoring.alerts import watcher  # noqa: E402
 from academy.quizzes.attempts import heartbeat  # noqa: E402

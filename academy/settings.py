@@ -441,7 +441,7 @@ ACCOUNTS_HAS_LMS_LOGIN = "academy.lti.login_policy.has_lms_login"  # nor lti
 ACCOUNTS_SELECT_WRITING = "academy.quizzes.rooms.writers.select_writing"  # nor quizzes
 ACCOUNTS_IS_IN_ATTEMPT = "academy.quizzes.attempts.accounts.is_in_attempt"
 ACCOUNTS_PREPARE_ADOPTION = "academy.quizzes.attempts.accounts.prepare_adoption"
-ACCOUNTS_HOLD_WRITERS = "academy.invigilation.holds.hold_writers"
+ACCOUNTS_HOLD_WRITERS = "academy.exams.invigilation.holds.hold_writers"
 WEB_FIND_LOGIN_HOLD = "academy.accounts.policy.find_hold"  # web may not import accounts
 AUDITLOG_LOGENTRY_MODEL = "audit.Entry"
 # its own table would stay empty, and its foreign keys would be in everybody's way

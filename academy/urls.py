@@ -18,7 +18,7 @@ urlpatterns = [
     path("classes/", include("academy.classes.urls")),
     path("classes/", include("academy.quizzes.regrades.urls")),
     path("classes/", include("academy.quiz_management.urls")),
-    path("classes/", include("academy.invigilation.urls")),
+    path("classes/", include("academy.exams.invigilation.urls")),
     path("classes/", include("academy.insight.urls")),
     path("classes/", include("academy.planning.urls")),
     path("classes/", include("academy.exams.urls")),

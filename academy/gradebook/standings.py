@@ -44,7 +44,7 @@ from labs.queries import compile_once, match_any
 from lessons.access.snapshots import read_once
 
 EXEMPT = GradebookEvent.State.EXEMPT
-Place = tuple[int, int]  # the ids of a schedule and a user
+WorkId = tuple[int, int]  # the ids of a schedule and a user
 PERSONAL = (
     "id",
     "user_id",
@@ -348,9 +348,9 @@ def _list_papers(schedule: QuizSchedule, users: str) -> QuerySet[Any]:
     return select_papers(users, column__schedule=schedule)
 
 
-def date_papers(rows: Iterable[Any]) -> dict[Place, datetime | None]:
+def date_papers(rows: Iterable[Any]) -> dict[WorkId, datetime | None]:
     """A curve logs every score again, so only a changed score or a make-up's is newly marked."""
-    scores: dict[Place, Any] = {}
+    scores: dict[WorkId, Any] = {}
     marked_at = {}
     for schedule, user, why, at in rows:
         score = why[PAPER] and [*why[PAPER][:2], *why[PAPER][3:]]
@@ -456,17 +456,17 @@ class ClassStandings:
         return _map_class_attempts(self.school_class_id, self.keys)
 
     @cached_property
-    def overrides(self) -> dict[Place, PolicyOverride]:
+    def overrides(self) -> dict[WorkId, PolicyOverride]:
         rows = _list_class_overrides(self.school_class_id, self.keys)
         return {(override.schedule_id, override.user_id): override for override in rows}
 
     @cached_property
-    def decisions(self) -> dict[Place, GradebookEvent]:
+    def decisions(self) -> dict[WorkId, GradebookEvent]:
         rows = _list_class_decisions(self.school_class_id, self.keys)
         return {(decision.schedule_id, decision.user_id): decision for decision in rows}
 
     @cached_property
-    def papers(self) -> dict[Place, datetime | None]:
+    def papers(self) -> dict[WorkId, datetime | None]:
         return date_papers(_list_class_papers(self.school_class_id, self.keys))
 
     @cached_property
@@ -474,7 +474,7 @@ class ClassStandings:
         return {user: Stay(*times) for user, *times in _list_stays(self.school_class_id, self.keys)}
 
     @cached_property
-    def logged_zeros(self) -> set[Place]:
+    def logged_zeros(self) -> set[WorkId]:
         return set(_list_logged_zeros(self.school_class_id, self.keys))
 
     @cached_property
@@ -482,7 +482,7 @@ class ClassStandings:
         return KeptGrades.objects.filter(school_class=self.school_class_id).first()
 
     @cached_property
-    def placed(self) -> dict[Place, Placement]:
+    def placed(self) -> dict[WorkId, Placement]:
         return placements.of_class(self.school_class_id, self.users)
 
     @cached_property
@@ -618,7 +618,7 @@ def load_unusual(
 
 def find_unmarked_papers(
     school_class: SchoolClass, schedules: Iterable[QuizSchedule | None], users: Collection[int]
-) -> set[Place]:
+) -> set[WorkId]:
     """Staff see a zero for such a paper, but its student must not, because it may be in the pile.
     Nobody marks the papers of an archived class.
     """

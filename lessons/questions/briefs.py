@@ -76,11 +76,3 @@ def brief_of(question: Asking, dealt: Mapping[str, Any] | None = None) -> Brief:
         return read(dealt[VARIANT]["brief"], Brief)
     words = {field: question.spec[name] for name, field in WORDS.items() if name in question.spec}
     return read({**question.key, **words}, Brief)
-
-
-def is_new_edition(old: Asking, new: Asking) -> bool:
-    """Whether both name the same brief of the library, and a release has changed its conditions."""
-    slug = old.spec.get("studio_brief")
-    if slug not in library.briefs() or slug != new.spec.get("studio_brief"):
-        return False
-    return brief_of(old).without_words() != brief_of(new).without_words()

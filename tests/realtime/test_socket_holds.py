@@ -5,7 +5,7 @@ import json
 import pytest
 from websockets.exceptions import ConnectionClosed
 
-from academy.invigilation.socket_holds import DENIED
+from academy.exams.invigilation.socket_holds import DENIED
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import QuizSchedule
 from labs import runs

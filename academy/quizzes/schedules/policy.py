@@ -9,9 +9,7 @@ reads can `use_snapshot`, in which the clock and a student's rules in a class ar
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Collection, Iterator, Mapping
-from contextlib import contextmanager
-from contextvars import ContextVar
+from collections.abc import Callable, Collection, Mapping
 from copy import copy
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
@@ -27,7 +25,6 @@ from academy.quizzes.models.schedules import Aggregate, FixedKeys, Mode, Results
 from academy.quizzes.schedules import late_penalty, placements
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.quizzes.schedules.placements import USUAL, Placement
-from academy.web import arrivals
 from labs.queries import compile_once, fetch_rows, take_first
 from lessons.access.snapshots import is_in_snapshot, read_once
 
@@ -144,29 +141,11 @@ class Policy:
 
 PRACTICE = Policy()
 
-_stopped_at: ContextVar[datetime | None] = ContextVar("stopped_at", default=None)
-
-
-def now() -> datetime:
-    """The database's clock, at this moment and not at the transaction's beginning."""
-    return _stopped_at.get() or _read_clock()
-
 
 @read_once
-def _read_clock() -> datetime:
+def now() -> datetime:
+    """The database's clock, at this moment and not at the transaction's beginning."""
     return fetch_rows("SELECT clock_timestamp()")[0][0]
-
-
-@contextmanager
-def stop_clock_at_arrival() -> Iterator[None]:
-    """In the block, `now` is the moment at which this request's answer arrived. It is for finding
-    and beginning that answer's attempt. Saving dates an answer by itself, so do that afterwards.
-    """
-    before = _stopped_at.set(now() - arrivals.measure_wait())
-    try:
-        yield
-    finally:
-        _stopped_at.reset(before)
 
 
 def of_schedule(

@@ -7,8 +7,8 @@ from django.http import Http404
 from academy.classes import gates, members
 from academy.classes.access import Access
 from academy.classes.models import Membership, Role
+from academy.exams.invigilation.student_actions import ACTIONS
 from academy.gradebook import standings
-from academy.invigilation.student_actions import ACTIONS
 from academy.quiz_management.actions.action import OWN_WORK
 from academy.quiz_management.actions.decisions import Excuse
 from academy.quiz_management.actions.sittings import ChangeRules, RemoveRules

@@ -321,7 +321,7 @@ def test_a_review_falls_due_at_midnight_and_counts_for_the_day_of_its_submission
         lifecycle.submit(attempt.pk, alice, attempt.submit_key, {})
         marks.grade_answers(attempt.pk, one_replay=False)
 
-    monkeypatch.setattr(policy, "_read_clock", clock.now)
+    monkeypatch.setattr(policy, "now", clock.now)
     today, client = timezone.now().date(), as_user(alice)
     set_clock(1, -10)
     submit_blank(lifecycle.begin(alice, varied_quiz))

@@ -12,10 +12,10 @@ from bs4 import BeautifulSoup
 from django.test import Client
 from django.utils import timezone
 
+from academy.exams.invigilation.student_actions import ACTIONS
 from academy.gradebook import consistency
 from academy.gradebook.models import GradebookEvent
 from academy.help_requests.models import HelpRequest
-from academy.invigilation.student_actions import ACTIONS
 from academy.lti import outbox
 from academy.lti.models import Identity, LineItem, Platform
 from academy.planning.terms import WEEK

@@ -7,11 +7,11 @@ from django.utils import timezone
 
 from academy.classes import members
 from academy.classes.models import JoinMethod, Role
+from academy.exams.invigilation.row_html import render_row
+from academy.exams.invigilation.rows import Need, Row
+from academy.exams.invigilation.student_actions import ACTIONS
 from academy.gradebook import cell_values
 from academy.help_requests.models import HelpRequest
-from academy.invigilation.row_html import render_row
-from academy.invigilation.rows import Need, Row
-from academy.invigilation.student_actions import ACTIONS
 from academy.quizzes.marking import interventions
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import policy

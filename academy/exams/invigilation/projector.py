@@ -16,9 +16,9 @@ from django.views.decorators.http import require_http_methods
 
 from academy.audit.models import record
 from academy.classes.gates import require_instructor_of_open_class, require_staff
+from academy.exams.invigilation import seats
+from academy.exams.invigilation.seats import Seat
 from academy.gradebook.standings import Status
-from academy.invigilation import seats
-from academy.invigilation.seats import Seat
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.models import Mode, QuizSchedule, RoomEvent
 from academy.quizzes.rooms import codes

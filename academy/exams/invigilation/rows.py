@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from academy.classes.access import Access
+from academy.exams.invigilation import student_actions
+from academy.exams.invigilation.seats import MINUTE, Kind, Seat
 from academy.formats.plurals import counted
 from academy.gradebook import cautions
 from academy.gradebook.standings import Status
-from academy.invigilation import student_actions
-from academy.invigilation.seats import MINUTE, Kind, Seat
 from academy.quizzes.models import Mode
 from academy.quizzes.models.attempts import EndReason
 

@@ -7,10 +7,10 @@ from typing import Any
 from django import forms
 
 from academy.audit.models import record
+from academy.exams.invigilation.seats import Kind, Seat
 from academy.formats.plurals import counted
 from academy.help_requests import inbox, remarking
 from academy.help_requests.forms import ReplyForm
-from academy.invigilation.seats import Kind, Seat
 from academy.quiz_management import extra_time
 from academy.quiz_management.actions import attempts, decisions, sittings
 from academy.quiz_management.actions.action import Action

@@ -4,7 +4,7 @@ from html import escape
 
 from django.utils.safestring import SafeString
 
-from academy.invigilation.rows import Row
+from academy.exams.invigilation.rows import Row
 
 
 def render_row(row: Row, live_url: str) -> SafeString:

@@ -15,7 +15,7 @@ from typing import Any
 
 from django.db import Error as DatabaseError
 
-from academy.invigilation import holds
+from academy.exams.invigilation import holds
 from academy.quizzes.attempts import devices
 from academy.quizzes.rooms import writers
 from labs.live.threads import in_a_thread

@@ -24,11 +24,11 @@ from django.views.decorators.http import require_http_methods, require_safe
 from academy.accounts.redirects import is_from_script
 from academy.classes.access import Access
 from academy.classes.gates import require_instructor_of_open_class, require_staff
+from academy.exams.invigilation import projector, rows, seats
+from academy.exams.invigilation.row_html import render_row
+from academy.exams.invigilation.student_actions import ACTIONS
 from academy.formats.plurals import counted
 from academy.gradebook import cautions, standings
-from academy.invigilation import projector, rows, seats
-from academy.invigilation.row_html import render_row
-from academy.invigilation.student_actions import ACTIONS
 from academy.quiz_management import extra_time, lost_time, marking, notices
 from academy.quiz_management.actions.action import NO_LONGER
 from academy.quiz_management.fields import ReasonField, WholeField

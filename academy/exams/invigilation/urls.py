@@ -1,6 +1,6 @@
 from django.urls import include, path
 
-from academy.invigilation import projector, views
+from academy.exams.invigilation import projector, views
 
 app_name = "invigilation"
 
