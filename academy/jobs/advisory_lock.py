@@ -12,8 +12,6 @@ from contextlib import closing, contextmanager, suppress
 
 from django.db import DEFAULT_DB_ALIAS, Error, connection, connections
 
-from academy.web import lock_waits
-
 POLL_S = 0.2
 TRY_LOCK = """
     SELECT pg_try_advisory_xact_lock(hashtextextended(%s, 0)),
@@ -40,14 +38,13 @@ def try_advisory_lock(name: str) -> Iterator[bool]:
 @contextmanager
 def advisory_lock(name: str) -> Iterator[None]:
     """Waits for the lock. It polls, because queries that wait could take all of a pooler's
-    connections from the process that they wait for. A request goes back into its queue instead.
+    connections from the process that they wait for.
     """
     while True:
         with try_advisory_lock(name) as locked:
             if locked:
                 yield
                 return
-        lock_waits.end_request()
         time.sleep(POLL_S)
 
 

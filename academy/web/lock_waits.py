@@ -38,12 +38,6 @@ class StillLocked(BaseException):
     """Ends a view without a reply. Like a cancellation, it is no error for the view to handle."""
 
 
-def end_request() -> None:
-    """For a lock that is polled: a request does not wait for it. Elsewhere, this does nothing."""
-    if on_wait.get():
-        raise StillLocked
-
-
 class Connection(psycopg.Connection[Any]):
     pool: Any = None  # that it came from
     is_behind_pooler = False

@@ -297,7 +297,7 @@ class Site:
     def hand_in(self, slug: str, to: str, files: Files) -> Answer:
         """Send the files and print the receipt."""
         say(f"Sending {', '.join(name for name, _ in files)} to {self.url}", aside=True)
-        page, fields = f"/exercises/{quote(slug, safe='')}/", {"to": to, "key": str(uuid.uuid4())}
+        page, fields = f"/exercises/{quote(slug, safe='')}/", {"to": to}
         status, answer = self.send(f"{page}hand-in/upload/", fields, files)
         if status == 403:  # with a bad token, large files are refused without a reason
             unsent = self.send(f"{page}hand-in/upload/", fields)

@@ -1,22 +1,15 @@
 """A host has vanished with its locks, which the test holds in its place, and the site goes on."""
 
-import uuid
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 import pytest
-import requests
 from django.db import connection
 
-from academy.exercises import tokens
-from academy.jobs.advisory_lock import try_advisory_lock
 from academy.quizzes.attempts import endings
 from academy.quizzes.models import Attempt, QuizSchedule, ResponseEvent
 from academy.quizzes.schedules import policy
 from academy.web import lock_waits, page_queue, priorities
-from labs.live import redis_client
 from labs.queries import fetch_rows
-from tests.races.rounds import STUCK_S
 from tests.races.served_site import Student, count_waiting, holding, status
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -135,21 +128,3 @@ def test_a_slow_statement_that_waits_for_no_lock_is_left_alone(monkeypatch):
     finally:
         lock_waits.on_wait.reset(token)
     assert not freed
-
-
-def test_a_repeated_hand_in_of_code_waits_without_a_slot(students, served, eventually):
-    [alice], key = students(1), uuid.uuid4()
-    user = Attempt.objects.get().user
-
-    def hand_in(token):
-        address, headers = f"{served}/exercises/echo/hand-in/upload/", {"Authorization": token}
-        return requests.post(address, {"key": str(key)}, headers=headers, timeout=STUCK_S)
-
-    with ThreadPoolExecutor() as threads, try_advisory_lock(f"hand-in:{user.pk}:{key}"):
-        count = page_queue.PAGES_MAX + page_queue.SPARE_FOR_ANSWERS
-        sent = [threads.submit(hand_in, f"Bearer {tokens.create(user, '')}") for _ in range(count)]
-        redis = redis_client.connection()
-        eventually("the hand-ins", lambda: len(redis.keys("waiting-answers:*")) == count)
-        assert status(alice.send("GET", "/lessons/9.1/")) == 200
-        assert not any(one.done() for one in sent)
-    assert {one.result().status_code for one in sent} == {422}  # they have no files

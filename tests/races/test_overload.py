@@ -9,7 +9,6 @@ import os
 import socket
 import subprocess
 import sys
-import uuid
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import replace
@@ -137,7 +136,7 @@ def test_code_that_waits_beyond_the_closing_counts_unless_its_end_came_later(
 
     monkeypatch.setenv("ACADEMY_TOKEN", tokens.create(punctual, ""))
     site = site_client.Site(served)
-    fields = {"key": uuid.uuid4(), "files": SimpleUploadedFile("node.py", RIGHT.encode())}
+    fields = {"files": SimpleUploadedFile("node.py", RIGHT.encode())}
     body, slow = encode_multipart(BOUNDARY, fields), http.client.HTTPConnection(blocker.host)
     headers = {"Content-Type": MULTIPART_CONTENT, "Content-Length": str(len(body))}
     headers["Authorization"] = f"Bearer {tokens.create(cheat, '')}"

@@ -18,6 +18,7 @@ from typing import Any
 from django.db import transaction
 
 from academy.classes.models import Membership
+from academy.jobs.advisory_lock import lock_until_commit
 from academy.quizzes import signals
 from academy.quizzes.attempts import answer_log, challenges, files, locks
 from academy.quizzes.homework import help
@@ -38,12 +39,9 @@ from academy.quizzes.schedules import layouts, policy
 from academy.quizzes.schedules.policy import Policy
 from labs import runs
 from labs.models import Run
-from labs.queries import fetch_rows
 from lessons.item_bank import dealing, question_store, selection
 from lessons.models import QuestionVersion
 from lessons.questions.model import Mark
-
-TAKE_TURNS = "SELECT pg_advisory_xact_lock(hashtextextended(%s, 0))"
 
 
 class Copy:
@@ -115,7 +113,7 @@ def is_better(new: Result, old: Result | None) -> bool:
 def record_results(schedule: QuizSchedule, user_id: int, results: Iterable[Result]) -> None:
     """Recording the same results again changes nothing. Raises what dealing a question does."""
     locks.keep_rules(schedule.quiz, schedule.school_class)
-    fetch_rows(TAKE_TURNS, given=[f"homework {schedule.pk} {user_id}"])
+    lock_until_commit(f"homework {schedule.pk} {user_id}")
     current = policy.select_schedules(user_id).filter(pk=schedule.pk, is_homework=True)
     if (held := current.select_related("school_class").first()) is None:
         return

@@ -4,7 +4,6 @@ import base64
 import gzip
 import json
 import re
-import uuid
 from datetime import timedelta
 from decimal import Decimal
 from io import BytesIO
@@ -75,7 +74,7 @@ def is_accepted(client):
 
 def submit(client, files=PYTHON, to=""):
     """As the command does."""
-    fields = {"to": to, "key": uuid.uuid4()} | form_of(files)
+    fields = {"to": to} | form_of(files)
     return client.post(f"{PAGE}hand-in/upload/", fields).json()["text"]
 
 
@@ -191,7 +190,7 @@ def test_a_token_only_submits_and_only_for_its_owner(exam, as_user, alice, bob):
 
 
 def send_practice(client, files=PYTHON):
-    fields = {"to": "practice", "key": uuid.uuid4(), "paths": list(files)} | form_of(files)
+    fields = {"to": "practice", "paths": list(files)} | form_of(files)
     return client.post(f"{PAGE}hand-in/upload/", fields).json()
 
 
