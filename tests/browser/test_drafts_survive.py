@@ -6,6 +6,7 @@ import pytest
 from django.conf import settings
 from django.contrib.auth.models import Group
 from django.contrib.sessions.models import Session
+from django.db.models.functions import Now
 from django.test import Client
 from playwright.sync_api import expect
 
@@ -17,7 +18,7 @@ from academy.mail.models import Announcement
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
-from academy.quizzes.models import GradeEvent, Notice
+from academy.quizzes.models import GradeEvent, Notice, QuizSchedule
 from lessons.models import Draft, Lesson, Quiz
 from lessons.publishing import revisions
 from tests.editor_page import confirm, edit, go_to_end, insert, press, ready, select, show, text_of
@@ -423,6 +424,7 @@ def test_a_mark_in_progress_is_no_mark_until_it_is_saved(essay, page, served, in
     expect_saved(essay, page, "Half a tho")
     student = Client()
     student.force_login(essay.student)
+    QuizSchedule.objects.update(released_at=Now())
     assert "Half a tho" not in student.get(f"/attempts/{essay.attempt.pk}/").text
     assert not GradeEvent.objects.filter(actor=ines).exists()
 

@@ -90,15 +90,18 @@ class Offer:
         return self.rules.due_at is not None and self.rules.due_at < self.at
 
 
-def past(found: list[Attempt]) -> list[PastAttempt]:
+def past(user: Any, found: list[Attempt]) -> list[PastAttempt]:
     """With marks where the student may see them."""
     scores = marks.load_scores(one for one in found if one.is_over)
+    hidden = visibility.find_hidden(
+        user, {uid for one in found if one.practice for uid in one.uids}
+    )
     rows = []
     for one in found:
         score, percent = scores.get(one.pk), None
         if score is not None and not score.open:
-            rules = visibility.find_rules(one)
-            if visibility.disclose(rules)["total"]:
+            rules = policy.of_attempt(one)
+            if hidden.isdisjoint(one.uids) if one.practice else visibility.disclose(rules)["total"]:
                 percent = presentation.percent(score, rules.curve, rules.credit(one))
         rows.append(PastAttempt(attempt=one, percent=percent))
     return rows
@@ -110,7 +113,9 @@ def list_offers(user: Any, schedules: list[QuizSchedule], attempts: list[Attempt
     by_place: dict[tuple[int, int | None], list[PastAttempt]] = {
         (one.quiz_id, one.school_class_id): [] for one in schedules
     }
-    for row in past([one for one in attempts if (one.quiz_id, one.school_class_id) in by_place]):
+    for row in past(
+        user, [one for one in attempts if (one.quiz_id, one.school_class_id) in by_place]
+    ):
         by_place[row.attempt.quiz_id, row.attempt.school_class_id].append(row)
     return [make_offer(user, one, by_place[one.quiz_id, one.school_class_id]) for one in schedules]
 
@@ -171,9 +176,9 @@ def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
     set_here = _list_schedules(user.pk, quiz) if is_somebody(user) else []
     listed = {None, *(one.school_class_id for one in set_here)}
     return page | {
-        "former": past([one for one in own if one.school_class_id not in listed]),
+        "former": past(user, [one for one in own if one.school_class_id not in listed]),
         "offers": list_offers(user, set_here, own),
-        "practice": past([one for one in practice if one.is_over][:SHOWN_MAX]),
+        "practice": past(user, [one for one in practice if one.is_over][:SHOWN_MAX]),
         "running": next((one for one in practice if one.state == State.IN_PROGRESS), None),
     }
 
@@ -187,7 +192,7 @@ def open_quizzes(user: Any, name: str | None = None) -> list[Quiz]:
 def of_user(user: Any) -> dict[str, Any]:
     return {
         "offers": list_offers(user, schedules_of(user), _list_in_classes(user.pk)),
-        "practice": past(_list_recent_practice(user.pk)),
+        "practice": past(user, _list_recent_practice(user.pk)),
         "quizzes": open_quizzes(user),
     }
 

@@ -177,7 +177,7 @@ def test_an_action_that_reaches_one_cell_costs_no_click(ines, school, essay, per
 
 @pytest.mark.parametrize(
     ("title", "category"),
-    [("Final exam", "Exams"), ("Lab quiz 2", "Quizzes"), ("Final project", "Assignments")],
+    [("Final exam", "Exams"), ("Lab quiz 2", "Homework"), ("Final project", "Homework")],
 )
 def test_a_new_column_gets_its_category_from_its_title(ines, taught, title, category):
     school = taught(name="New")

@@ -10,6 +10,7 @@ from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
 from academy.quizzes.regrades import modes, requests
+from academy.quizzes.schedules import kept_questions
 from academy.studio import briefs
 from academy.studio.models import Exhibit, Judgement
 from labs.studio import library
@@ -84,13 +85,14 @@ def test_a_question_that_names_the_brief_keeps_it_even_when_its_author_edits(
     assert deal_brief(alice, school) == SHOP
 
 
-def test_new_words_reach_a_set_assignment_and_offer_no_regrade(
+def test_new_words_reach_an_exam_on_request_and_offer_no_regrade(
     release, taught, as_user, alice, bob
 ):
     task_quizzes.publish_quiz(Line("brief", "shop"))
     school = set_for(taught(alice, bob))
     hand_in(as_user(alice), alice, school)
     release(replace(SHOP, not_judged="Refunds are not judged."))
+    kept_questions.adopt_changes(school.quiz_schedules.get())
     assert deal_brief(bob, school).not_judged == "Refunds are not judged."
     assert requests.offered(school) == []
 

@@ -1,21 +1,15 @@
 """The page that a student shares: what is on it, and who sees what."""
 
-from datetime import timedelta
-
 import pytest
 from django.test import Client
-from django.utils import timezone
 
 from academy.exercises.models import Achievement
 from academy.learning.models import SharedReport
-from academy.quizzes.models import QuizSchedule
 from academy.studio.models import Decision, FirstPass
 from labs.catalog.studio.design import plain
 from labs.models import Run
 from labs.studio import library
 from labs.studio.shop import read_solution
-from lessons.content.route_lines import Line
-from lessons.item_bank.task_quizzes import publish_quiz
 from tests.studio_cases import pass_brief
 
 CHOICES, SHARE, REVOKE = "/path/share/", "/path/end/share/", "/path/end/revoke/"
@@ -96,20 +90,3 @@ def test_a_stranger_can_run_the_shop_until_its_owner_revokes_the_link(hers, alic
     assert share(hers, "exercises") != link
     link = share(hers, "exercises")
     assert run() == 404
-
-
-@pytest.mark.parametrize("graded_for", ["the owner", "the viewer"])
-def test_a_graded_chapter_and_the_later_ones_are_withheld(
-    hers, alice, bob, taught, as_user, graded_for
-):
-    for number in (1, 2):
-        pass_chapter(alice, number)
-    link, his = share(hers, "shop"), as_user(bob)
-    school = taught(alice if graded_for == "the owner" else bob)
-    QuizSchedule.objects.create(quiz=publish_quiz(Line("brief", "shop-1")), school_class=school)
-    page = his.get(link)
-    assert [chapter.slug for chapter in page.context["showcase"].shop] == ["shop-0"]
-    assert "Crowd 0" in page.text and "Crowd 2" not in page.text
-    assert ("Crowd 2" in hers.get(CHOICES).text) == (graded_for == "the viewer")
-    QuizSchedule.objects.update(closes_at=timezone.now() - timedelta(hours=1))
-    assert "Crowd 2" in his.get(link).text

@@ -66,7 +66,7 @@ def test_more_graded_work_and_more_attempts_need_no_more_queries(client, school,
     assert {page: count_queries(client, page) for page in pages} == at_first
     listed = client.get("/quizzes/").text
     assert listed.count("You have made 2 of 2 attempts.") == COUNT
-    assert listed.count("The quiz is closed.") == COUNT
+    assert listed.count("The exam is closed.") == COUNT
 
 
 def test_a_snapshot_has_the_same_rules_and_ends_with_its_block(

@@ -34,7 +34,8 @@ def grow(taught, person):
         for number in numbers:
             members.enrol(school, person(f"student-{number}"), JoinMethod.CODE)
             quiz = Quiz.objects.create(name=f"quiz-{number}", title=f"Q{number}", is_asked=False)
-            scheduling.set_quiz(school, quiz, rules={}, points=Decimal(10), weight=Decimal(1))
+            rules = {"results": "at_once"}
+            scheduling.set_quiz(school, quiz, rules=rules, points=Decimal(10), weight=Decimal(1))
         for column in school.columns.all():
             for enrolment in school.memberships.filter(role="student"):
                 cell_values.record_decision(
