@@ -24,9 +24,9 @@ def pages(name, *addresses):
     for address in addresses:
         print("page", client.get(address).status_code, address)
 pages("ines", "/classes/", "/classes/1/", "/classes/1/gradebook/", "/classes/1/quizzes/1/attempts/",
-      "/classes/1/insight/1/", "/classes/2/gradebook/", "/admin/lessons/lesson/1/change/")
-pages("alice", "/lessons/9.2/", "/quizzes/check-9-2/", "/classes/2/marks/", "/runs/",
-      "/accounts/data/")
+      "/classes/1/insight/1/", "/classes/2/gradebook/", "/admin/lessons/lesson/1/change/",
+      "/quizzes/check-9-2/")  # private, because the first class is still taking it
+pages("alice", "/lessons/9.2/", "/classes/2/marks/", "/runs/", "/accounts/data/")
 """
 
 
