@@ -363,7 +363,7 @@ def set_each_kind_of_work(school, student, instructor):
     rule_cases.begin(rule_cases.set_exam(school, closes_at=ahead(days=3)), student)
 
 
-@pytest.mark.parametrize("who", sample(["student of another class", "visitor", "lone learner"], 2))
+@pytest.mark.parametrize("who", sample(["student of another class", "visitor", "lone learner"]))
 def test_a_class_changes_no_page_for_anybody_outside_it(
     who, quiz, lesson_source, taught, alice, bob, instructor, as_user
 ):
