@@ -1,4 +1,4 @@
-"""What others' edits and the site's upgrades leave for a class's instructors to decide."""
+"""Lists the decisions that others' edits and upgrades leave to a class's instructors."""
 
 from collections.abc import Iterator
 from typing import Any, NamedTuple

@@ -111,7 +111,7 @@ def save_content(schedule: QuizSchedule, request: HttpRequest) -> str:
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def offer_changes(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    """What others have changed in the questions since the exam was set."""
+    """Shows others' edits to the questions since the exam was set."""
     school_class = require_instructor_of_open_class(request, pk)
     exam = schedule_of(school_class, schedule)
     if request.method == "POST":

@@ -43,8 +43,8 @@ DEALT_RULES: dict[str, Any] = {"attempts_max": 2, "shuffle": False, "results": R
 
 
 def find_kind(line: Line) -> str:
-    """What it is once it counts: "homework" if students can practise it, or else "exam". Empty if
-    it cannot earn a mark.
+    """Returns "homework" if students can practise the item, "exam" if they cannot, and "" if it
+    cannot earn a mark.
     """
     if line.kind == "quiz":
         return "exam" if Quiz.objects.filter(name=line.name, is_exam=True).exists() else "homework"

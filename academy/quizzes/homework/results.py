@@ -175,7 +175,7 @@ def list_passes(quiz: Quiz, user_id: int, wanted: Collection[QuestionVersion]) -
 
 
 def seal_run(run: Run, challenge: str, until: datetime) -> tuple[dict[str, Any], dict[str, Any]]:
-    """What an attempt would have been dealt for this run, and its answer."""
+    """Returns the `dealt` values and the answer that an attempt with this run would have."""
     dealt = {name: getattr(run, name) for name in ("lab", "scenario", "parameters", "seed")}
     dealt |= {"challenge": challenge, "told": []}
     first = run

@@ -119,7 +119,7 @@ class Assessment:
         at = max(at, getattr(self.overrides.get(user), name, None) or at)
         return min(at, self.school_class.archived_at or at) if name == "closes_at" else at
 
-    # --- What an older formula gave ---
+    # --- Results of older formulas ---
 
     def store_dates(self) -> None:
         """Extra time did not move these students' dates, so each gets them as their own."""

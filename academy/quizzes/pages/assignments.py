@@ -1,4 +1,4 @@
-"""What a student's classes have set about a quiz or a task, for the page on which they work."""
+"""Finds a student's homework and exams on a quiz or task, for the page on which they work."""
 
 from __future__ import annotations
 

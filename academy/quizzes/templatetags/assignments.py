@@ -8,7 +8,7 @@ from academy.quizzes.homework.copies import Copy
 from academy.quizzes.models import Attempt, AttemptItem, Help
 from academy.quizzes.pages import assignments
 from academy.quizzes.pages.presentation import Row
-from academy.quizzes.schedules.visibility import is_mere_practice, list_open_homework
+from academy.quizzes.schedules import visibility
 from lessons.content.route_lines import Kind, Line
 from lessons.item_bank.task_quizzes import name_quiz
 
@@ -24,8 +24,8 @@ def assignment_note(context: Any, kind: Kind, slug: str) -> dict[str, Any]:
 
 @register.simple_tag
 def find_homework(attempt: Attempt) -> Copy | None:
-    """What a practice attempt's student has earned so far, if its quiz is their open homework."""
-    own = list_open_homework(attempt.user, attempt.quiz.name)
+    """The student's best answers so far, if this attempt's quiz is their open homework."""
+    own = visibility.list_open_homework(attempt.user, attempt.quiz.name)
     return Copy(own[0], attempt.user_id) if own else None
 
 
@@ -35,17 +35,16 @@ def has_essay(rows: Iterable[Row]) -> bool:
 
 
 @register.filter
-def goes_unread(item: AttemptItem | None) -> bool:
-    return bool(item and is_mere_practice(item.attempt))
-
-
-@register.filter
-def is_homework(practice: Attempt) -> bool:
-    return not is_mere_practice(practice)
+def is_mere_practice(attempt: Attempt | None) -> bool:
+    """A preview has no attempt."""
+    return bool(attempt and visibility.is_mere_practice(attempt))
 
 
 @register.filter
 def is_halved(item: AttemptItem) -> bool:
-    """Whether its student has taken the solution of this variant in their homework."""
+    """Whether its student has taken the solution of this variant in their open homework."""
     subject = help.name_subject(item.question_version.question.uid, item.dealt)
-    return Help.objects.filter(user=item.attempt.user_id, subject=subject).exists()
+    own = visibility.list_open_homework(item.attempt.user, item.attempt.quiz.name)
+    return Help.objects.filter(
+        schedule__in=own, user=item.attempt.user_id, subject=subject
+    ).exists()

@@ -161,6 +161,10 @@ def test_a_solution_asks_first_and_halves_that_question(homework, hers, alice, b
 
     rule_cases.apply(rule_cases.plan_rule(homework, "long", "drop_item"))
     assert read_mark(homework, alice) == 50
+    close(homework)
+    item = rule_cases.map_items(lifecycle.begin(alice, homework.quiz))["votes"]
+    told = check(hers, item, {"choice": "b"}, headers=HTMX)
+    assert "That’s right" in told and "Half of that" not in told
 
 
 def test_no_page_gives_a_solution_away_until_it_has_closed(homework, hers, alice):
