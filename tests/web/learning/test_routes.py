@@ -151,9 +151,9 @@ def test_a_task_off_the_route_leads_to_where_the_student_is(as_user, alice, less
         assert next_on(as_user(alice), address) == FIRST[1]
 
 
-@pytest.mark.parametrize(("address", "queries"), [(SECOND[0], 2), (FIRST[0], 6), (FIRST[5], 3)])
+@pytest.mark.parametrize(("address", "queries"), [(SECOND[0], 2), (FIRST[0], 3), (FIRST[5], 3)])
 def test_the_route_costs_a_page_few_queries(as_user, alice, lessons, monkeypatch, address, queries):
-    """The plans and the choice, and four for homework and exams beside a quiz."""
+    """The plans and the choice, and one for the exams beside a quiz."""
     client = as_user(alice)
     client.get(address)
     with CaptureQueriesContext(connection) as asked:
