@@ -6,8 +6,6 @@ arrival, and the difference changes only if it contradicts that (Cristian's algo
 thus at most one round trip, and a host whose clock is right uses it unchanged.
 """
 
-from __future__ import annotations
-
 import time
 from datetime import datetime, timedelta
 from typing import Any

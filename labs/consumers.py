@@ -14,8 +14,6 @@ is fixed when it connects. The holder of a share link brings its key in the addr
     4410  the socket was idle; reconnect when something is needed
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

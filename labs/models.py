@@ -3,8 +3,6 @@ computed from this and live in Redis. Only a recording, which cannot be computed
 chunks here.
 """
 
-from __future__ import annotations
-
 import uuid
 
 from django.conf import settings

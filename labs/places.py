@@ -5,8 +5,6 @@ Browsers name places too, so any text is one: it has no kind, or a key that name
 kind, add it to `Kind`, and to those of the sets below it that apply.
 """
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum
 from typing import TYPE_CHECKING, Any

@@ -8,8 +8,6 @@ Against plain querysets, this saves 66% of the CPU time of a lesson's page and 3
 answer. Preparation alone saves 21% of that page (`manage.py bench shortcuts`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import nullcontext
 from contextvars import ContextVar

@@ -2,8 +2,6 @@
 a player who got nothing asks again.
 """
 
-from __future__ import annotations
-
 import json
 import uuid
 from typing import Any

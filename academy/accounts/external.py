@@ -1,7 +1,5 @@
 """Accounts for people whom another system vouches for: an LMS or a single sign-on provider."""
 
-from __future__ import annotations
-
 from allauth.account.adapter import get_adapter
 from allauth.account.internal.emailkit import valid_email_or_none
 

@@ -1,7 +1,5 @@
 """A student's deadlines as single moments, which is how a calendar shows them."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ totals of `totals`. The staff see who has finished an item but not who has read 
 the readers of a page within a whole lesson are counted in groups too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any

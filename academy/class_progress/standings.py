@@ -4,8 +4,6 @@ A `Standing` is all that the staff learn: which items are done, and the day on w
 them was finished. Part of a page, a failed try and work outside the plan change nothing in it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Pages that list a class's common mistakes, and start a lecture at one of them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -5,8 +5,6 @@ practice count only for students who share their progress. The two are never mix
 because subtracting the known answers would reveal the others.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -2,8 +2,6 @@
 and may look at the others.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

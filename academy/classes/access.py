@@ -18,8 +18,6 @@ Whoever loses the second is a teaching assistant where the first remains. Nothin
 archived class but its return or deletion; its staff see no runs.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Students who come into a class, or back into it, and what the rest of the site makes of that."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from datetime import datetime

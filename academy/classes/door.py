@@ -3,8 +3,6 @@
 The caller holds the class's row.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

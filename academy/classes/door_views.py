@@ -1,7 +1,5 @@
 """Views that answer join requests and claims to a roster's line, and open or close the door."""
 
-from __future__ import annotations
-
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse

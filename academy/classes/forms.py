@@ -2,8 +2,6 @@
 moments in UTC.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -4,8 +4,6 @@ Whoever teaches a class together with the holder may publish it too. A lesson th
 reaches only the holder's classes, because another class could open it at once. So do added pages.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.db.models import Q, QuerySet

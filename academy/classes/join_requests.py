@@ -1,7 +1,5 @@
 """Lists and approves the requests to join a class."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass

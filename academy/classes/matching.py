@@ -12,8 +12,6 @@ A confirmed guess can still be wrong, so such a line goes on accepting proof. A 
 The caller holds the class's row wherever a line is closed or opened: one person takes it, once.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import Counter

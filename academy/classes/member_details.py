@@ -2,8 +2,6 @@
 accommodation. Every change comes through here, because deadlines and late penalties follow it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@
 trail, which keeps it anyway.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime

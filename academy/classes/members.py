@@ -4,8 +4,6 @@ The caller has asked `access` whether the asker may. What cannot be done raises 
 is for the page.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """Classes: who is in them in which role, and who was asked in."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime
 from decimal import Decimal

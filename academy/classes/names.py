@@ -4,8 +4,6 @@ People are sorted in Python, because a PostgreSQL server may have neither ICU no
 than C.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, Protocol
 

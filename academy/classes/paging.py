@@ -4,8 +4,6 @@ A view searches and sorts the whole list, and only then takes a page of it. The 
 are in the query string, which a row's actions carry along, so that they lead back to the same rows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from django.core.paginator import Page, Paginator

@@ -6,8 +6,6 @@ an address is theirs. It becomes an invitation, whose one-time link the instruct
 person.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import Counter

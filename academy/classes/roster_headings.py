@@ -3,8 +3,6 @@
 Only letters and digits count, so "E-Mail-Adresse", "e-mail adresse" and "Email_Adresse" are one.
 """
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Sequence
 from dataclasses import dataclass

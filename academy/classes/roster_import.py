@@ -7,8 +7,6 @@ staff of the class keep what they have there. Any other line becomes an invitati
 user name here.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ Registrars combine words freely, as in "Web Dropped" or "Course Withdrawal", so 
 word by word. One word that ends the enrolment is enough.
 """
 
-from __future__ import annotations
-
 import re
 
 from academy.classes.roster_headings import key

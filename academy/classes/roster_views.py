@@ -1,7 +1,5 @@
 """The roster in and out: upload, look at what would happen, apply; take the list home as CSV."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

@@ -1,7 +1,5 @@
 """The sections of a class, for its instructors. The dates of their quizzes are in `planning`."""
 
-from __future__ import annotations
-
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db.models import Count

@@ -1,7 +1,5 @@
 """The sections of a class, their students and their assistants. Changes hold the class's row."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable
 

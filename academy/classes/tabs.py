@@ -4,8 +4,6 @@ A page belongs to a tab by the first segment of its address below `/classes/ID/`
 an existing area needs no entry. The tabs only hide links: every view checks access itself.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from django.conf import settings

@@ -2,8 +2,6 @@
 spreadsheet. Whatever may be a mistyped address is refused, so that nobody is left out unnoticed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field

@@ -6,8 +6,6 @@ student number and outside identities that the account had. Those that anybody c
 because a match only makes somebody wait.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable
 from typing import Any

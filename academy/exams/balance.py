@@ -1,7 +1,5 @@
 """Fills the time of an exam with questions, taking the best addition each time."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from academy.exams.candidates import Candidate

@@ -1,7 +1,5 @@
 """The questions that an exam can ask, with what a draft needs to know about each."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Hashable, Iterable
 from dataclasses import dataclass, replace
 from typing import Any

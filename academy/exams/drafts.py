@@ -4,8 +4,6 @@ No two pools share a question, and the questions of a pool have one profile, so 
 same points, concepts and types. Pools follow the bank until the exam is set, and then they stay.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -2,8 +2,6 @@
 schedule, and raises Refused. A change to a set exam reaches its quiz at once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any

@@ -1,7 +1,5 @@
 """Deals whole papers without an attempt, for the preview and for print."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any

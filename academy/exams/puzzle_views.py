@@ -1,7 +1,5 @@
 """Judges the letters that a student wrote on paper for a puzzle. Nothing is stored."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from django.contrib import messages

@@ -1,7 +1,5 @@
 """The scope of an exam: weeks of the class's plan, or pages of the lessons."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, field
 

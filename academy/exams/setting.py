@@ -1,7 +1,5 @@
 """Sets an exam, which makes it an ordinary quiz with a schedule, and keeps the two in step."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any

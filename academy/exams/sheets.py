@@ -4,8 +4,6 @@ A version always shows the questions and choices that it was dealt. Rules change
 its points.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal

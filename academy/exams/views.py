@@ -1,7 +1,5 @@
 """Drafting and setting an exam. Only those who manage the class see any of it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

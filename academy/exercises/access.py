@@ -1,7 +1,5 @@
 """Whose workspace an address means, and who may read solutions."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from functools import wraps

@@ -1,7 +1,5 @@
 """What the buttons of the editor do. Each of them saves the code first."""
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import replace
 from typing import Any

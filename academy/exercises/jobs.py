@@ -3,8 +3,6 @@
 That worker reaches only the columns in `academy.site.database.roles`.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.db import transaction

@@ -1,7 +1,5 @@
 """What students wrote, what they asked the judge, and what they have reached."""
 
-from __future__ import annotations
-
 import uuid
 
 from django.conf import settings

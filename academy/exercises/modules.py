@@ -7,8 +7,6 @@ it like Python. A name is looked up among the student's own modules only.
 The web process never parses a module. That happens in a jail, on a sandbox worker.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Iterable
 from typing import Any

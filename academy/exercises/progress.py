@@ -1,7 +1,5 @@
 """How far a student has come on the track."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any

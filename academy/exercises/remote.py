@@ -8,8 +8,6 @@ If the token may read verdicts, the receipt of practice also names the address o
 `verdict`. No other answer contains a verdict, and none contains a mark or a file.
 """
 
-from __future__ import annotations
-
 import uuid
 from contextlib import suppress
 from dataclasses import replace

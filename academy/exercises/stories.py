@@ -3,8 +3,6 @@
 A submission for a mark has neither a recording nor a story.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Asking the judge of code: for a student, and for the marks of quizzes."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -4,8 +4,6 @@ A token is shown once, and the site keeps only its hash. Like a session, it ends
 changes, the account is switched off, or the school's login becomes required.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Code that arrives as files, from the exercise's page or from `exercise submit`."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Any
 

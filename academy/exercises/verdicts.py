@@ -1,7 +1,5 @@
 """What each kind of submission does. Its verdict is plain data with `outcome` and `text`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any

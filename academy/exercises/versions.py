@@ -5,8 +5,6 @@ which is collected into one version for some minutes. A page names the digest of
 started from, so it never overwrites the version of another page.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from difflib import unified_diff
 from hashlib import blake2b

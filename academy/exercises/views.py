@@ -1,7 +1,5 @@
 """The pages of the exercises, and the pieces that htmx asks for. `actions` changes things."""
 
-from __future__ import annotations
-
 import uuid
 from functools import cache
 from io import BytesIO

@@ -1,7 +1,5 @@
 """A workspace is one student's work on one exercise: on the track, or in a question of a quiz."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -3,8 +3,6 @@
 The site sorts in Python, because a PostgreSQL server may have no locale other than C and no ICU.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache, lru_cache
 

@@ -4,8 +4,6 @@ with the enrolments of the class held.
 Locks: the class's row, then its enrolments by number, as everybody who takes more than one does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from decimal import Decimal

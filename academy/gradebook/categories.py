@@ -2,8 +2,6 @@
 a new column. No cell changes, because totals are calculated whenever they are shown.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """Warnings for staff about a standing, in the words that all their pages share."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from academy.gradebook.models import GradebookEvent

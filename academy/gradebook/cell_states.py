@@ -8,8 +8,6 @@ A number from before these states existed stays (`KeptGrades`). Its cell gets on
 that the instructor is asked about it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime

@@ -6,8 +6,6 @@ same marks post the same number once, in whatever order they came. A decision by
 stands until it is lifted; grades that come meanwhile are logged under it and count from then on.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass

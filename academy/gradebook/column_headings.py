@@ -4,8 +4,6 @@ It is written as the export writes it, with the title alone, or as Moodle and Ca
 means no column is passed over, and a note names it.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The pages that list and change a gradebook's columns. `columns` and `bulk` make the changes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

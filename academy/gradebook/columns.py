@@ -5,8 +5,6 @@ What a change does to students' numbers happens in the same transaction, so nobo
 without the other.
 """
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import Any
 

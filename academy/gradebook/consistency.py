@@ -6,8 +6,6 @@ says; what the whole log comes to and what pages show; and a number set by hand 
 there was to get.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal

@@ -5,8 +5,6 @@ table shows already, so the same file twice changes nothing. Everything else is 
 line is named with what was expected, and holds back the whole file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal

@@ -5,8 +5,6 @@ the grade anew from those and says whether the log agrees. Students read the sam
 released to them, without the names of who decided.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The columns of the gradebook's files. The export writes them, and the import knows them again."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal

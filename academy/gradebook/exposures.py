@@ -1,7 +1,5 @@
 """Compares the times of answers with the times at which the solutions were shown."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime

@@ -3,8 +3,6 @@
 The marks of a file go to the browser and back as text.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any
 

@@ -10,8 +10,6 @@ append-only log, its treatment of personal data and its way to an LMS.
 The column is hidden from students until the grades are finalised. `finalising` writes it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from decimal import Decimal

@@ -4,8 +4,6 @@ later marks, regrades, dates and weights leave it alone until an instructor adop
 Every change locks the class and its enrolments, and raises Refused.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

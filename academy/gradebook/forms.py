@@ -2,8 +2,6 @@
 and what came, and stays as typed.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from decimal import Decimal
 from typing import Any

@@ -15,8 +15,6 @@ The block can therefore run twice. It must leave mail, Redis and workers to `on_
 If workers write the marks later, `predictions` supplies the changes to show.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager

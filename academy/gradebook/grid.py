@@ -7,8 +7,6 @@ each that can count (the newest grade, the newest decision), they are read as pl
 text here, because the template engine would take most of a second for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """Letter grades: a class's scale, as its instructors type it, and the letter for a total."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from decimal import Decimal

@@ -3,8 +3,6 @@
 An action for one student has a tick in its own form instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 

@@ -21,8 +21,6 @@ student of the row above. A new grade item gets a maximum of 100, and the number
 percentages suit it.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence

@@ -5,8 +5,6 @@ Rows about the table itself (means, points possible) and rows that repeat an ear
 out, and notes name them. Nothing here knows a gradebook.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Sequence
 from dataclasses import dataclass, field, replace

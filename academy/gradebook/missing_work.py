@@ -4,8 +4,6 @@ Missing work follows from the student's dates and is never stored. It therefore 
 moment of closing, and an extension or a later deadline removes it without any bookkeeping.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 

@@ -4,8 +4,6 @@ A cell is what its newest `GradebookEvent` says. Nothing is changed in place, so
 explained from the log.
 """
 
-from __future__ import annotations
-
 import secrets
 from datetime import datetime
 from decimal import Decimal

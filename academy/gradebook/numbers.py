@@ -1,7 +1,5 @@
 """Numbers in a gradebook: points with at most two decimals, written as people are used to."""
 
-from __future__ import annotations
-
 import re
 from decimal import ROUND_HALF_UP, Decimal
 

@@ -1,7 +1,5 @@
 """Lists the unfinished business that an instructor should see before finalising grades."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple

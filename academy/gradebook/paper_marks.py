@@ -8,8 +8,6 @@ entry, its stamp, and the paper needs marking again while other rules are in for
 score has the id of the student's rules as a fourth, because it may equal the score before it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from decimal import Decimal
 from typing import Any

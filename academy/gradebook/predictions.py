@@ -4,8 +4,6 @@
 and the gradebook's own arithmetic turns them into cells and totals.
 """
 
-from __future__ import annotations
-
 import copy
 import uuid
 from collections import defaultdict

@@ -3,8 +3,6 @@
 `cell_values` turns that into a grade. Everything else asks `standings`.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any

@@ -2,8 +2,6 @@
 that new classes do. A class keeps its numbers until an instructor adopts such a rule.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from copy import copy
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """The pages for the categories, rules and scale that determine the total and its letter."""
 
-from __future__ import annotations
-
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse

@@ -1,7 +1,5 @@
 """Filters a page or an export of the gradebook by section."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """The signals with which the gradebook notifies the applications that depend on it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -9,8 +9,6 @@ The home page, Next, Progress and catching up need all of a class's assessments 
 `ClassStandings` for a `Summary`, which follows the same rules and says whether the work is done.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ or student number. The address that an account has finds nobody: anybody can typ
 reason, a user name that an open line of the roster has waits for an instructor's confirmation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from difflib import get_close_matches
 

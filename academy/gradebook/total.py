@@ -5,8 +5,6 @@ its columns, after its lowest scores are dropped. An exempt, undecided or empty 
 together with its weight, and so is a category in which nothing counts yet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """Explains a total and its letter, in steps that can be checked by hand."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal

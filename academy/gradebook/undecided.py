@@ -1,7 +1,5 @@
 """The questions that undecided cells put to an instructor, and the decision for a whole group."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

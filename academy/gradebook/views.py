@@ -4,8 +4,6 @@ change.
 A cell's page is a page of its own; asked by htmx it is the piece that stands beside the table.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from typing import Any

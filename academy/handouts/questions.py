@@ -1,7 +1,5 @@
 """Deals the questions of a handout: practice variants of those that the class may see now."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 

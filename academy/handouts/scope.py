@@ -1,7 +1,5 @@
 """Chooses the pages of a lesson's handout: the planned ones, or all that the class may read now."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from academy.planning.class_reader import ClassReader

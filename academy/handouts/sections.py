@@ -1,7 +1,5 @@
 """Lays out a lesson's pages as the sections of a handout."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby

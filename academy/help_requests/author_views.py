@@ -3,8 +3,6 @@
 Neither side sees the other's name, because they share no class.
 """
 
-from __future__ import annotations
-
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse

@@ -1,7 +1,5 @@
 """The requests of a class, as its staff see them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.db.models import Case, Q, QuerySet, When

@@ -5,8 +5,6 @@ Keys are `page:LESSON:ID` (no id for the whole text), `lab:LESSON:NAME` (also `f
 every title and link that staff see comes from the site, after a check that the student may see it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from uuid import UUID

@@ -1,7 +1,5 @@
 """Changes the mark that a student has asked about, together with the reply."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Sends requests and replies. Sending the same text twice, as in a double click, sends it once."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Any
 

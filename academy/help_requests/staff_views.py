@@ -1,7 +1,5 @@
 """All staff of a class read and reply. Only instructors send notices."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 
 from django.contrib import messages

@@ -1,7 +1,5 @@
 """A student's classes and requests, as pages show them. Each is read once for a page."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 from uuid import UUID

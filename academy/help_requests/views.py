@@ -1,7 +1,5 @@
 """The student's side. A script shows a thread in a dialog, and without it the thread is a page."""
 
-from __future__ import annotations
-
 from typing import Any, cast
 from uuid import UUID
 

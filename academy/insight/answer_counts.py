@@ -4,8 +4,6 @@ Each is set beside the rest of the test, the total without this question: the po
 correlation of having answered so.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """What charts draw, as rows of tables: the table is on the page, and the script draws from it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from decimal import ROUND_FLOOR, Decimal

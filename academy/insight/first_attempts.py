@@ -6,8 +6,6 @@ voided. What counts of an item is what `marks.effective` says; a test compares t
 history of a few events.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -13,8 +13,6 @@ students, which is what lets a page look at forty questions at once. A doubt mus
 any one of the students, whoever is left out.
 """
 
-from __future__ import annotations
-
 import json
 import math
 from collections import defaultdict

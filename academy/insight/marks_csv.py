@@ -7,8 +7,6 @@ without a maximum are refused, since they may be an item, and figures that lack 
 Rows of means are no students.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Everything is about first attempts that are wholly marked, since later ones have
 With fewer than ten students nothing but their number is said.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

@@ -8,8 +8,6 @@ comes in between leaves nothing behind that is read again. A lost cache is fille
 requests, each of which adds up for a bounded time.
 """
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections.abc import Iterable, Mapping, Sequence

@@ -3,8 +3,6 @@
 Unlike the statistics, these cover every submitted attempt, however small the class is.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -22,8 +22,6 @@ only roots and quotients are, to 50 digits. Sources: Moodle, "Quiz statistics ca
 Cronbach 1951; Crocker and Algina 1986.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from decimal import Context, Decimal, localcontext

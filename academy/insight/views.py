@@ -2,8 +2,6 @@
 not exist.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib.auth.decorators import login_required

@@ -4,8 +4,6 @@ All of them belong to a transaction. A lock that belongs to a session does not w
 in transaction mode, where clients share sessions and the unlock may reach another one.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress

@@ -1,7 +1,5 @@
 """Waking workers. A message names no job, so any message may be lost or delivered twice."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any
 

@@ -12,8 +12,6 @@ job that its sender already has. So a student who hands in after a class of 300 
 and since time passes, the last of the 300 cannot starve.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass

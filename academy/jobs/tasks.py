@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from celery import shared_task
 from django.db.models import QuerySet
 from django.db.models.functions import Now

@@ -13,8 +13,6 @@ only if the claim is still there. It is gone if the job was cancelled, taken ove
     it raises or is killed   it is retried after a pause, or given up: see `retry_policy`
 """
 
-from __future__ import annotations
-
 import logging
 import time
 import uuid

@@ -1,7 +1,5 @@
 """Asking a judge for a verdict, and cancelling the request."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import Any
 

@@ -5,8 +5,6 @@ the entries of the class's plan, or the quizzes of a class that has none. What h
 graded work is read from the student's standing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime

@@ -4,8 +4,6 @@ A page builds on the pages of its lesson that teach what its concepts need, or e
 before it. The student is ready for it if those are on the route, or have been read.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """A lesson's list of pages for one reader, with the pages that their class has added to it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 from typing import NamedTuple

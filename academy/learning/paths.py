@@ -13,8 +13,6 @@ A student's position is the page that they read last after two finished pages in
 last change of route.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Turns the plans of a student's classes into the route that Next follows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time, timedelta

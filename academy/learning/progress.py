@@ -5,8 +5,6 @@ Only its owner sees the page. Whether something is done is decided by `Path` and
 never here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property

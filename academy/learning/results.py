@@ -1,7 +1,5 @@
 """Everything that counts for a student's mastery: answers, challenges, exercises and designs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal

@@ -4,8 +4,6 @@ A review is a practice attempt. This module finds the questions that it may ask,
 `review_schedule` chooses among them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta

@@ -1,7 +1,5 @@
 """The story of the student's shop, as the home page, the lessons and Your progress tell it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from academy.learning.paths import Path

@@ -4,8 +4,6 @@ The menu only hides entries, and each entry's view checks access itself. It find
 enrolments that a page loads for its route anyway, so it costs a student no query.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any

@@ -1,7 +1,5 @@
 """Sums up a student's progress on a route, for Your progress, the choice of routes and the end."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

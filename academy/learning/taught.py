@@ -1,7 +1,5 @@
 """Decides which components and settings a board folds away at first."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from itertools import takewhile
 

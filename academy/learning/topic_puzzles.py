@@ -1,7 +1,5 @@
 """The puzzles about a topic that a reader may play now."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any

@@ -4,8 +4,6 @@ It is an ordinary review otherwise, so its answers count for mastery and move th
 one. Nothing stores its topic: a review is about a topic if all of its questions are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A topic's page and its review. Both are open to whoever may read one of the topic's concepts."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

@@ -1,7 +1,5 @@
 """The learner's pages. They show only the asker's own progress, and a visitor has none."""
 
-from __future__ import annotations
-
 import uuid
 
 from django.contrib import messages

@@ -2,8 +2,6 @@
 Chunks do not travel here; everybody reads them from the socket of the run.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from functools import partial

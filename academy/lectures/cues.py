@@ -9,8 +9,6 @@ The server also sends `welcome` to a member, and to staff `heat`, with the class
 {enrolled, cells: [[mode, second, count]]}.
 """
 
-from __future__ import annotations
-
 import contextlib
 import uuid
 from typing import Annotated, Literal

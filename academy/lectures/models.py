@@ -3,8 +3,6 @@
 `poll_store` explains the tables of polls and votes.
 """
 
-from __future__ import annotations
-
 import uuid
 
 from django.conf import settings

@@ -4,8 +4,6 @@ A lecture has runs of its own: it begins with a new run or with a copy. The clas
 presenter's runs that have the lecture's place, and no others.
 """
 
-from __future__ import annotations
-
 import uuid
 from functools import partial
 from typing import Any

@@ -5,8 +5,6 @@ It waits for cues, exchanges the students' positions with the rooms of the other
 checks who is still in the class. Ages are measured on the clock of Redis.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

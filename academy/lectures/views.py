@@ -1,7 +1,5 @@
 """The lecture page of a class. Its address stays the same from one lecture to the next."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

@@ -1,7 +1,5 @@
 """What a link in the LMS can point at. A link names its page in the custom parameter `page`."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import ROUND_HALF_UP, Decimal

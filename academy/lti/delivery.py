@@ -15,8 +15,6 @@ session key. A score carries the hand-in time of the attempt that decides the gr
 submission for Canvas only if that time has changed.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Any

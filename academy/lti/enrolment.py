@@ -4,8 +4,6 @@ The platform decides who is in a course, and never who may open classes. Its ins
 assistant here, unless an administrator has put the account into the group Instructors.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.db import transaction

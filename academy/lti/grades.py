@@ -10,8 +10,6 @@ wait for each other's marking. `sweep` makes up for a process that dies in betwe
 scores whose time of release has come and work that has become missing.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable
 from contextlib import suppress

@@ -9,8 +9,6 @@ by default. If an instructor changes that to complete or incomplete, `score_subm
 the page LMS can only state this limit.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from academy.gradebook import final_grades

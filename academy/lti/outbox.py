@@ -1,7 +1,5 @@
 """The scores that the platform should have. `Score` has a row for every cell with a grade."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import datetime
 from decimal import Decimal

@@ -3,8 +3,6 @@
 LTI offers no list of a course's links, so the site knows those that were picked or opened.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import Any

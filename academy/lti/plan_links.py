@@ -4,8 +4,6 @@ No link names the class, because it is copied with its course and must then lead
 class. So the `page` of a week is "plan#week-3", which the launch resolves.
 """
 
-from __future__ import annotations
-
 import re
 
 from django.urls import reverse

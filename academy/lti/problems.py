@@ -1,7 +1,5 @@
 """Causes and remedies for grades that differ in the LMS, as the instructor reads them."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from django.db.models import Q, QuerySet

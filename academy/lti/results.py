@@ -4,8 +4,6 @@ Moodle answers 200 for a grade that a teacher has overridden, and keeps the over
 also change a grade at any later time, so every column is read again once a day.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from decimal import Decimal
 

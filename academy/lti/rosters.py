@@ -5,8 +5,6 @@ the instructor, who decides. A student whom the instructor has removed is not ad
 and one who has deleted their account gets no new one.
 """
 
-from __future__ import annotations
-
 import time
 
 from django.db import transaction

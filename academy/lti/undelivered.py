@@ -1,7 +1,5 @@
 """Finds the grades that an LMS lacks, for the list of open work before grades are finalised."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

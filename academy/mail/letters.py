@@ -1,7 +1,5 @@
 """The address and the text of each kind of message, as they are when it is sent."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Who gets which mail."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Collection, Sequence
 from datetime import timedelta

@@ -5,8 +5,6 @@ is retried for three days, because the operator can repair a login, a sender or 
 quota passes. A worker that dies just after the server accepted a message sends it twice.
 """
 
-from __future__ import annotations
-
 import re
 import smtplib
 from collections.abc import Sequence

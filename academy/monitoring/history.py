@@ -1,7 +1,5 @@
 """The last hours of snapshots, as charts. So the page for operators needs no Prometheus."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from itertools import pairwise
 from typing import Any

@@ -1,7 +1,5 @@
 """Sends finished traces to an OpenTelemetry collector, as OTLP over HTTP in its JSON encoding."""
 
-from __future__ import annotations
-
 import hashlib
 import logging
 import time

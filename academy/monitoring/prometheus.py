@@ -1,7 +1,5 @@
 """A snapshot as Prometheus reads it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import accumulate

@@ -1,7 +1,5 @@
 """The metrics of the whole site at one instant. They come from Redis alone."""
 
-from __future__ import annotations
-
 import time
 from collections import Counter, defaultdict
 from typing import Any

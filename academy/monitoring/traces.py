@@ -4,8 +4,6 @@ Two steps are the gaps between recorded spans: the wait for a worker, and the wa
 process.
 """
 
-from __future__ import annotations
-
 import hashlib
 import uuid
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Metrics for Prometheus, the status for outside monitors, and the page for administrators."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """The geometry of a chart with one value for each minute of a night."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from statistics import fmean
 from typing import Any

@@ -1,7 +1,5 @@
 """What the page of a shift shows while the cause is hidden. Of a change it takes only its line."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import takewhile
 from string import ascii_uppercase

@@ -1,7 +1,5 @@
 """What the page of a shift shows once it is judged: the replays, and the alert."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django import forms

@@ -1,7 +1,5 @@
 """Sentences that say why a shift lost each of its points."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.studio.incidents import judge

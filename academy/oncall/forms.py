@@ -1,7 +1,5 @@
 """The settings that a student may change, and the actions and post-mortems that forms send."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from itertools import combinations

@@ -2,8 +2,6 @@
 judge runs in the background. Both store only results that a replay can compute again.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable
 from typing import Any

@@ -1,7 +1,5 @@
 """Which page a shift shows, and to whom. No template gets the shift itself, which has the cause."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse

@@ -7,8 +7,6 @@ It has three columns, so that it fits a phone. Components that do not fit into t
 their own, in the gaps between the columns, where wires can pass the row above.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import combinations, cycle
 from statistics import fmean

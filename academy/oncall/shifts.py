@@ -4,8 +4,6 @@ In an attempt, the actions and the post-mortem are also saved as the answers to 
 deadlines, extensions and late work need nothing of their own. The attempt is locked first.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Mapping
 from datetime import datetime, timedelta

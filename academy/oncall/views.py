@@ -2,8 +2,6 @@
 shift and `pk` is its attempt, if it has one.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping
 from typing import Any

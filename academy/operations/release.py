@@ -1,7 +1,5 @@
 """Prepares a release: archives the simulation code for good and raises the package's version."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import sys

@@ -1,7 +1,5 @@
 """What the buttons of the plan do. Each action returns the sentence that confirms it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 
 from django.http import QueryDict

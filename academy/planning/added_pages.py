@@ -5,8 +5,6 @@ treat them like any other page. Until a page is published, the plan only notes w
 Publishing locks the lesson and then the class, and so does everything here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from itertools import count

@@ -5,8 +5,6 @@ out is not dealt at all. Nobody in the copy has sat yet, so "the better of old a
 new key alone, and full marks for everybody stay behind.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

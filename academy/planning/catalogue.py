@@ -1,7 +1,5 @@
 """What a plan can hold: the steps of routes, whole lessons, exams and named dates."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """The page on which an instructor decides about a late start or an absence."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import Any

@@ -4,8 +4,6 @@ Graded work gets ordinary exemptions and extensions, and other items an entry in
 `plan_exceptions`. Nothing here reads the student's progress, which may be private.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta

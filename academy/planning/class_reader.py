@@ -1,7 +1,5 @@
 """Reads the course as a whole class may see it now, for lectures and handouts."""
 
-from __future__ import annotations
-
 from functools import cached_property
 
 from django.contrib.auth.models import AnonymousUser

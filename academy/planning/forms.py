@@ -1,7 +1,5 @@
 """The forms for a copy of a class, a section's dates and a student's accommodation."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import Any
 

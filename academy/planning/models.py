@@ -1,7 +1,5 @@
 """A class's plan as it is stored. `terms` reads it, and `editing` changes it."""
 
-from __future__ import annotations
-
 from django.db import models
 from django.db.models import F, Q
 

@@ -1,7 +1,5 @@
 """What an instructor can add to a plan, grouped by lesson."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 

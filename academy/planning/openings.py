@@ -4,8 +4,6 @@ Nearly every page lists or links lessons, so this reads the few items that matte
 does not build a whole `Term`. A test compares the two.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import replace

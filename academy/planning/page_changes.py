@@ -5,8 +5,6 @@ its dates. The item of a deleted page stays, hidden from students, since the pag
 page with new content joins the plans that had all of the lesson.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any

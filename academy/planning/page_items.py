@@ -1,7 +1,5 @@
 """Gives single pages their items in a plan. The caller holds the lock of the class."""
 
-from __future__ import annotations
-
 from django.db.models import F
 
 from academy.classes.models import Membership

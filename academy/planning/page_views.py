@@ -3,8 +3,6 @@
 A GET asks for confirmation. It is where the instructor returns after they have started a plan.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import wraps

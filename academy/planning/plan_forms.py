@@ -1,7 +1,5 @@
 """The forms of the plan's pages."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any

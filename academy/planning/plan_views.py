@@ -4,8 +4,6 @@ Every form works as a page of its own. With JavaScript it opens in a dialog, and
 answered with the new weeks.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Any
 

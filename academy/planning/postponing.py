@@ -4,8 +4,6 @@ The past never moves: a deadline that has passed stays, and so does an opening t
 extension is not moved. It holds for as long as it is more generous than the class's dates.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 from dataclasses import dataclass, field
 from datetime import date, datetime

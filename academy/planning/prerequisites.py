@@ -6,8 +6,6 @@ required or graded, because a plan gets the checks of its pages unasked and keep
 move.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

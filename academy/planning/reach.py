@@ -1,7 +1,5 @@
 """Tells an author whom an edit reaches. It names only the classes that they teach."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from django.utils.text import get_text_list

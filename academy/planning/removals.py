@@ -4,8 +4,6 @@ A `Removal` holds copies of the items. A graded item's schedule stays in the cla
 so its rules, marks and column come back as they were.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from datetime import date, datetime
 

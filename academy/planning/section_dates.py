@@ -1,7 +1,5 @@
 """Giving a section its own dates for a quiz. Locks: the class, then as `scheduling` takes them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 

@@ -2,8 +2,6 @@
 was due at 18:00 is due at 18:00 again, whether or not the clocks have changed in between.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta

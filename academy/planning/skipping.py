@@ -1,7 +1,5 @@
 """Takes one page out of a class's plan, and puts it back. A skip is one of the plan's removals."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 

@@ -6,8 +6,6 @@ so two things are worked out on every read: a schedule without an item becomes a
 entry whose date is far from its week is listed in the week of that date.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence

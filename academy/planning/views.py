@@ -1,7 +1,5 @@
 """The copy of a class, sections' dates and accommodations, all for its instructors."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import timedelta
 from typing import Any

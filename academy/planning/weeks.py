@@ -3,8 +3,6 @@
 Each function is one transaction and raises Refused. A `Postponement` says what moved and stayed.
 """
 
-from __future__ import annotations
-
 from datetime import date
 
 from django.db import transaction

@@ -1,7 +1,5 @@
 """An account by the name that was typed to a command."""
 
-from __future__ import annotations
-
 from academy.accounts.models import User
 
 

@@ -12,8 +12,6 @@ enrolments, runs, and the account last, since whoever writes a row of the person
 those before PostgreSQL looks at the account for it. The same call again changes nothing.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import secrets

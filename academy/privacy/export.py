@@ -10,8 +10,6 @@ The file is written row by row, from the database as it is at one moment, before
 sent: a slow reader holds no connection.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import tempfile

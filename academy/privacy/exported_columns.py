@@ -5,8 +5,6 @@ Nothing is told by default. A test fails on a column that is in neither, so that
 thought about once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta

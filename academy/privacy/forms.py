@@ -2,8 +2,6 @@
 typed.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from allauth.account.adapter import get_adapter

@@ -6,8 +6,6 @@ what `erasure` does with them. A test finds every such column through the models
 that has no line here, and on a line whose column is gone.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Any, NamedTuple
 

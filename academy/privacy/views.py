@@ -2,8 +2,6 @@
 and nobody else's, guests included.
 """
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Iterator
 from typing import IO, Any
 

@@ -1,7 +1,5 @@
 """Changes the points, the order and the instructions of an assessment."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from decimal import Decimal
 

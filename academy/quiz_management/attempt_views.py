@@ -2,8 +2,6 @@
 question, ending and voiding is for instructors.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator
 from typing import Any

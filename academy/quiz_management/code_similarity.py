@@ -8,8 +8,6 @@ A WebAssembly module is compared by the Go source that came with it. Nothing pro
 built from that source, so two equal modules are the same code, whatever came with them.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from keyword import kwlist

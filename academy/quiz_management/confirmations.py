@@ -5,8 +5,6 @@ transaction, which is rolled back if it has moved a deadline into the past. Only
 asked, so the POST of a script takes effect at once.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """The Questions part of an assessment. An exam from the bank is edited in `academy.exams`."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from decimal import Decimal
 

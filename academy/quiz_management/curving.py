@@ -1,7 +1,5 @@
 """Previews, sets and removes the curve of an assessment."""
 
-from __future__ import annotations
-
 import copy
 from collections import Counter, defaultdict
 from dataclasses import dataclass

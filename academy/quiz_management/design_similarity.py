@@ -4,8 +4,6 @@ Right answers to a brief have much the same components, wires and sizes, so thos
 the author's arbitrary choices do: the ids in the file, the names, and the finely tuned numbers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.catalog.studio.design import Component, Design, Wire

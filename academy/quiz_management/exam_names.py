@@ -4,8 +4,6 @@ A copy of a class shares the quiz. Whichever class changes the exam then gets a 
 the same stem, by which the links in an LMS course still find it.
 """
 
-from __future__ import annotations
-
 import secrets
 
 from academy.quizzes.models import QuizSchedule

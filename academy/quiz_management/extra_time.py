@@ -1,7 +1,5 @@
 """More time for attempts in progress, as an extension of their students' rules."""
 
-from __future__ import annotations
-
 import math
 from datetime import datetime, timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """Fields in which staff type numbers and reasons. Their errors say what was expected."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import Any
 

@@ -2,8 +2,6 @@
 out as moments in UTC.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime
 from decimal import Decimal

@@ -4,8 +4,6 @@ A page extends `assessments/frame.html`, has a `schedule` or a draft `exam` in i
 listed in `PARTS`. The frame only hides links: every view checks access itself.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import timedelta

@@ -4,8 +4,6 @@ extensions, accommodations and the gradebook need nothing of their own for it.
 Every function that changes something raises Refused, and locks the class before the schedule.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 from decimal import Decimal
 from types import EllipsisType

@@ -1,7 +1,5 @@
 """Works out what accepting late answers would do to each grade, without changing anything."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal

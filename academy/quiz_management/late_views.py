@@ -2,8 +2,6 @@
 give time back and accept or decline answers.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Collection, Sequence
 from datetime import datetime, timedelta

@@ -5,8 +5,6 @@ came late. One that its student submitted gets nothing, because they had time to
 remembers the last outage that was made up for, so no outage is given back twice.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -3,8 +3,6 @@
 An empty cell changes nothing, and a line that cannot be read holds back the whole table.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass, field, replace

@@ -4,8 +4,6 @@
 decide that. An assistant's `EX` asks for it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Marking one question across a class: its answers in a fixed order, and a mark by the rubric."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass

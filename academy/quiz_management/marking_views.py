@@ -1,7 +1,5 @@
 """The questions of a quiz in a class, and marking one of them answer by answer. For all staff."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

@@ -1,7 +1,5 @@
 """The instructor's pages for notices and corrected wordings during a quiz."""
 
-from __future__ import annotations
-
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse

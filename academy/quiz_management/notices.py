@@ -1,7 +1,5 @@
 """Sending a notice or a corrected wording to the attempts at a quiz, and withdrawing it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django import forms

@@ -2,8 +2,6 @@
 attempt with all that was logged.
 """
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """How many points each printed version of an assessment has under the class's rules."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal
 from typing import Any

@@ -1,7 +1,5 @@
 """The solutions that ship with the site: comparisons of answers with them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any

@@ -2,8 +2,6 @@
 answers wait for a decision.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import nullcontext
 from functools import partial

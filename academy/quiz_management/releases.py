@@ -4,8 +4,6 @@
 raise Refused if its class is archived.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 

@@ -1,7 +1,5 @@
 """The Results part of an assessment, where an instructor also previews and applies a curve."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from decimal import Decimal
 from functools import partial

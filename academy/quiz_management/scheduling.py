@@ -7,8 +7,6 @@ keeps the schedule first, shared (`locks.keep_rules`): it has the rules from bef
 dated anew by it, or has the new ones.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from decimal import Decimal

@@ -6,8 +6,6 @@ Logs in which nothing was done are all alike and say nothing: the empty one, and
 only what the scenario does by itself.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence

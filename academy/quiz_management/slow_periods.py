@@ -1,7 +1,5 @@
 """When the site was down during a quiz, and when its answers had to wait to be stored."""
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta

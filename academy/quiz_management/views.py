@@ -2,8 +2,6 @@
 student. Attempts: `attempt_views`.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

@@ -1,7 +1,5 @@
 """What a class's quizzes need from its staff, for the overview of the class."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Tasks that need no durable job, because the clock or the student's page asks for them again."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Any
 

@@ -5,8 +5,6 @@ stack on deep nesting. Both would look like a failure of the site. The address, 
 form, the names of files and a JSON body are checked. The readers of files check their content.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator

@@ -10,8 +10,6 @@ because a websocket needs an owner that outlasts the request. They are created w
 challenge, so they count as no progress.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from dataclasses import dataclass

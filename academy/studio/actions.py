@@ -1,7 +1,5 @@
 """What the buttons around the board do."""
 
-from __future__ import annotations
-
 import secrets
 from functools import wraps
 from pathlib import PurePath

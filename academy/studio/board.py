@@ -1,7 +1,5 @@
 """What the board is given, and what its script asks for as JSON."""
 
-from __future__ import annotations
-
 import math
 import uuid
 from itertools import chain

@@ -6,8 +6,6 @@ remedy, and designs are not passed on. The pool of dealt briefs serves later cla
 designs and runs are never passed on.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any

@@ -4,8 +4,6 @@ The board needs JavaScript. This diagram does not, and runs from the clients dow
 fits a phone, a printed page and a file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

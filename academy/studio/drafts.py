@@ -2,8 +2,6 @@
 overwrites another without knowing.
 """
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Mapping
 from typing import Any

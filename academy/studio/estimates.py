@@ -4,8 +4,6 @@ Fields are stored as they were typed. The page always says how it read a number,
 are read as in English.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

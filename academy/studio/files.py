@@ -1,7 +1,5 @@
 """A design as a JSON file: the fields of its drawing, with `name`, `brief` and `estimate`."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import dataclass

@@ -2,8 +2,6 @@
 those that were drawn before the brief had a demand, which keep their verdicts.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The gallery of a class, for its members."""
 
-from __future__ import annotations
-
 import uuid
 from collections import Counter
 from typing import Any

@@ -3,8 +3,6 @@
 The result of each run is stored. The next turn goes on from there, also after a worker was killed.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from contextlib import suppress

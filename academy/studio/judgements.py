@@ -1,7 +1,5 @@
 """Asking the judge of designs: for a student, and for the marks of quizzes."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from hashlib import blake2b
 from typing import Any

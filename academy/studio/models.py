@@ -1,7 +1,5 @@
 """What students drew, what the judge said of it, and what they show to their classes."""
 
-from __future__ import annotations
-
 import uuid
 
 from django.conf import settings

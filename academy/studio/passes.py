@@ -1,7 +1,5 @@
 """Which briefs a student has passed. The first pass is stored, so no later verdict can undo it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.db.models import Exists, Q

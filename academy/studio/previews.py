@@ -1,7 +1,5 @@
 """The briefs that are dealt for marks, for those who teach. No page shows our designs for them."""
 
-from __future__ import annotations
-
 import secrets
 
 from django.contrib.auth.decorators import login_required

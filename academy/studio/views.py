@@ -1,7 +1,5 @@
 """The pages of the studio. `actions` changes things."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

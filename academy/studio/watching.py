@@ -4,8 +4,6 @@ It becomes an ordinary run of the asker's own, with the judge's drawing, seed an
 has that one day open, so the run tells the times and strengths of that day and of no other.
 """
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A design as one user has it open, and who may open which."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ semicolons separate, and a file with commas opens as one column. So there are tw
 a workbook, which opens the same everywhere.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Callable, Sequence
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """The text of a table's file."""
 
-from __future__ import annotations
-
 from academy.tables.problems import Problem, TableRefused
 from labs import charsets
 from lessons.conversion import separated

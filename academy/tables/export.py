@@ -4,8 +4,6 @@ What begins like a formula gets an apostrophe, so that a spreadsheet shows it an
 Reading takes the apostrophe off again.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import re

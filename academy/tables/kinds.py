@@ -1,7 +1,5 @@
 """What kind of file this is, by its first bytes. Kinds that are no table are refused by name."""
 
-from __future__ import annotations
-
 import contextlib
 import copy
 import io

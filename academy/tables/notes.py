@@ -1,7 +1,5 @@
 """Words for what a reader passes over."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.engine.faults import words

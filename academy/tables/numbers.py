@@ -5,8 +5,6 @@ The decimal mark of the table settles that (`mark`), else the range that is aske
 still has two readings is refused with both.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from decimal import Decimal
 

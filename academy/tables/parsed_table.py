@@ -4,8 +4,6 @@ A module that reads a kind of table declares `parse_table(data: bytes) -> Parsed
 `TableRefused` if nothing can be taken, and goes through the same code as its upload.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """What is wrong with a table, said so that its owner can fix it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

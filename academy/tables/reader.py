@@ -1,7 +1,5 @@
 """From bytes to a table: finds the row of headings, and holds every row under it against them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

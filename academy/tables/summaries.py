@@ -3,8 +3,6 @@
 Moodle and Canvas add them to what they export, and people below their lists.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Sequence

@@ -2,8 +2,6 @@
 opened under the limits of `lessons.conversion`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -6,8 +6,6 @@ Serif 4 and STIX Two Math have the SIL Open Font License. Adobe reserves the nam
 unmodified fonts, so our subsets get another.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cache

@@ -8,8 +8,6 @@ After that, the statement is cancelled and `page_queue` decides what becomes of 
 A statement that is answered within a tenth of a second costs no further query.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Generator

@@ -7,8 +7,6 @@ A view that waits for something slow gives its slot up meanwhile, with `step_asi
 one that waits for a lock (`lock_waits`). No visitor gets more than one slot.
 """
 
-from __future__ import annotations
-
 import asyncio
 import heapq
 import itertools

@@ -4,8 +4,6 @@ A page sends a save again if it gets no reply, so the first may still be stored 
 The header `X-Save` has the page's id and the number of the save (`static/js/autosave.js`).
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from dataclasses import dataclass

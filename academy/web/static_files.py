@@ -1,7 +1,5 @@
 """Static files under hashed names, with the imports inside JavaScript modules rewritten to them."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable, Iterator

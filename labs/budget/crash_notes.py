@@ -5,8 +5,6 @@ the file's mapped header. If SIGPROF then ends the process, `faulthandler` appen
 it can do even while C code holds the interpreter. A process without a file prints them instead.
 """
 
-from __future__ import annotations
-
 import faulthandler
 import fcntl
 import mmap

@@ -8,8 +8,6 @@ They add 40 to 200 µs to a chunk, which is 1% in Raft and up to 21% in the ligh
 (`python -m tests.bench_budget`, on two busy cores).
 """
 
-from __future__ import annotations
-
 import sys
 import warnings
 from collections.abc import Callable, Iterator

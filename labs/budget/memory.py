@@ -1,7 +1,5 @@
 """Lets the kernel refuse an allocation that would exceed a run's budget. It needs Linux."""
 
-from __future__ import annotations
-
 import os
 import resource
 from functools import cache

@@ -1,7 +1,5 @@
 """The budget of a step, and the error that says where a lab exceeded it."""
 
-from __future__ import annotations
-
 import os
 import traceback
 from collections.abc import Sequence

@@ -12,8 +12,6 @@ The steps of a process take turns, as they would for the interpreter anyway. So 
 and its crash note belong to one step.
 """
 
-from __future__ import annotations
-
 import ctypes
 import gc
 import os

@@ -11,8 +11,6 @@ A folder that cannot be imported is no lab, and keeps nobody from the others: `f
 wrong with it.
 """
 
-from __future__ import annotations
-
 import pkgutil
 import traceback
 from collections.abc import Iterator, Mapping

@@ -2,8 +2,6 @@
 without a site.
 """
 
-from __future__ import annotations
-
 import argparse
 import signal
 import sys

@@ -1,7 +1,5 @@
 """Folders outside the project that hold somebody's own labs or lessons."""
 
-from __future__ import annotations
-
 import os
 from importlib.metadata import EntryPoint, entry_points
 from importlib.util import find_spec

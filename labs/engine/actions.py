@@ -1,7 +1,5 @@
 """Actions: what a student can do to a run, and the entries of scripts that do the same."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Literal

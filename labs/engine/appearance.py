@@ -1,7 +1,5 @@
 """Build the tables that say how a lab's messages, notes, roles and panels are drawn."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import Any
 

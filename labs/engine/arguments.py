@@ -3,8 +3,6 @@
 An `Arg` names its kind, as parameters do, so that a lab declares it as data.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal, Protocol

@@ -8,8 +8,6 @@ each figure is the best of its turns.
 `labs.engine` knows no lab: the one to measure is named on the command line and imported by name.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

@@ -7,8 +7,6 @@ Source: "Principles of Chaos Engineering", principlesofchaos.org, 2019 (vary rea
 the blast radius small).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import msgspec

@@ -17,8 +17,6 @@ Rules of a history (`info`, failed cas, missing keys) are told in `labs.engine.h
 The clock for the budget is here, and nowhere below.
 """
 
-from __future__ import annotations
-
 import argparse
 import gc
 import sys

@@ -2,8 +2,6 @@
 violation with its evidence.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, ClassVar
 
 import msgspec

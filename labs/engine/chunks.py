@@ -5,8 +5,6 @@ first; where it ends depends on the log alone, never on how far somebody asked. 
 BLAKE2b over the encoded events, chained from chunk to chunk; keyframes and revisions are not in it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from hashlib import blake2b
 from typing import Any

@@ -5,8 +5,6 @@ its `tests/contract.py`. Every `tests/golden-*.txt` beside that file is then che
 must be the output of the command in its first line.
 """
 
-from __future__ import annotations
-
 import inspect
 import textwrap
 from collections.abc import Callable, Collection, Mapping, Sequence

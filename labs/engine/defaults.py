@@ -1,7 +1,5 @@
 """The parts of a `Lab` that it need not declare, and what it finds in its folder."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Iterable
 from itertools import cycle

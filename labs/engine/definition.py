@@ -4,8 +4,6 @@ when it is made.
 The browser gets `Lab.info()` and knows nothing else of a lab.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass, field, replace
 from functools import cache

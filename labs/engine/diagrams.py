@@ -6,8 +6,6 @@ of its table, and cannot show anything that the table lacks. `lessons.questions.
 A cell that is placed on an axis begins with a number, as in "2.134 s".
 """
 
-from __future__ import annotations
-
 from dataclasses import asdict, dataclass
 from typing import Any
 

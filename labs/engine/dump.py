@@ -4,8 +4,6 @@
 own types; what no dump needs (the last snapshot of each node) is computed again from the state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from copy import copy
 from functools import lru_cache

@@ -7,8 +7,6 @@ The queue is a sorted list and not a binary heap. At the sizes that runs have, `
 the comparisons of `heappush` and `heappop`, which saves more than moving the entries costs.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 DELIVER = 0  # subject: seq of the message

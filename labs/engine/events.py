@@ -7,8 +7,6 @@ since the run began. A consumer may rely on: events are in `seq` order, `t_us` n
 chunk's keyframe plus its events up to `seq` give the whole visible state at `seq`.
 """
 
-from __future__ import annotations
-
 from typing import Any, Literal
 
 import msgspec

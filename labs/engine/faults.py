@@ -7,8 +7,6 @@ while its clock runs on. A partition cuts the links between two groups of server
 takes what is in flight on them; clients still reach every server.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ All of it is data. The picture is a module in the lab's folder `pictures`, and a
 the lab's ordinary commands, so a figure's run can be replayed, branched and graded like any other.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Literal

@@ -7,8 +7,6 @@ negative number that no event has. A message belongs to the operation that its b
 message outside any operation has a class attribute `trace`, 1 to record it or 0 to hide it.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import Any
 

@@ -8,8 +8,6 @@ A goal about latency, throughput or errors is a `WindowGoal`. It judges each win
 whole, and can ask that something holds for a number of seconds.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, ClassVar

@@ -9,8 +9,6 @@ A measure that finds no answer which follows from what is shown (two servers tha
 the same instant) says so by `Unclear`; whoever asks then takes another seed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Sized
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Literal

@@ -5,8 +5,6 @@ percentiles by nearest rank, and begins anew. A share (hits of requests) gives o
 percentage that the window's parts are of its wholes.
 """
 
-from __future__ import annotations
-
 PERCENTILES = (50, 95, 99)
 
 

@@ -5,8 +5,6 @@ A link has a spec (how the lab configured it) and may be in a worse condition th
 fault did to it). Mending brings back the spec.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from functools import lru_cache, partial

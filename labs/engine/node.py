@@ -11,8 +11,6 @@ Rules that everything else rests on:
 - Handlers run to completion, one at a time.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, ClassVar
 
 import msgspec

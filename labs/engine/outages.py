@@ -3,8 +3,6 @@
 `labs/engine/faults.py` has the actions that students choose; they call these on the simulation.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from copy import copy
 from typing import Any

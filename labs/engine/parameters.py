@@ -1,7 +1,5 @@
 """The values that a run starts with. Labs declare them as settings (`labs.engine.settings`)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal

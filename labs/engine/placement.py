@@ -9,8 +9,6 @@ Source: Karger et al., "Consistent Hashing and Random Trees", STOC 1997; several
 Stoica et al., "Chord", SIGCOMM 2001, section 6.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable
 from functools import lru_cache

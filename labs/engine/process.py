@@ -6,8 +6,6 @@ from it. A paused process collects its inputs in `inbox`. Messages sent after a 
 `outbox` until the disk is done, and `synced` is the disk that a power loss would leave.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from copy import copy
 from typing import Any

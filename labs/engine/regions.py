@@ -12,8 +12,6 @@ Central US, Canada Central, East US, Germany West Central, UK South, France Sout
 Japan West, Australia East, Japan East and Brazil South.
 """
 
-from __future__ import annotations
-
 from functools import cache
 
 from labs.engine.network import LinkSpec

@@ -2,8 +2,6 @@
 gives the reason, and offers a scenario in which it is met. Commands themselves are not checked.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any

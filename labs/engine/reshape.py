@@ -4,8 +4,6 @@ This is for a lab with `Lab.resolve`. A dump holds the parameters of its moment,
 the cluster as it is then. A node whose class or zone changes leaves, and a new one joins.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -7,8 +7,6 @@ tail of a latency comes from a table, because the last bit of a logarithm differ
 Source: Steele, Lea, Flood, "Fast Splittable Pseudorandom Number Generators", OOPSLA 2014.
 """
 
-from __future__ import annotations
-
 from hashlib import blake2b
 from struct import Struct
 

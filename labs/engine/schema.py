@@ -2,8 +2,6 @@
 A test compares the two.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 

@@ -11,8 +11,6 @@ A command's action, arguments and result sentence are part of a run's events. `C
 can therefore spell out each of them, so that stored runs keep playing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from typing import Any, Literal, NamedTuple

@@ -9,8 +9,6 @@ A `NamedTuple` or an array-like `Struct` is sent as an array, without the names 
 A value without such arrays in it has the shape None.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec import inspect

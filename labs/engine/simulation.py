@@ -25,8 +25,6 @@ sampled requests and compares snapshots once per flow window. Its other messages
 travel in the same way, but have a negative seq and no event.
 """
 
-from __future__ import annotations
-
 from bisect import insort
 from collections.abc import Mapping
 from copy import copy

@@ -6,8 +6,6 @@ becomes invalid. A message that will be lost on the way is pending like any othe
 it visibly vanishes: nobody may tell from what can be done to it what would have become of it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The subjects of free play: a lab's figures, as the workbench puts them on its stage."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field, replace
 from typing import Any

@@ -1,7 +1,5 @@
 """A run in text: one line an event, for people, golden files and terminals."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.definition import Lab

@@ -2,8 +2,6 @@
 it does not know as a plain circle, and nobody would see the mistake.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 

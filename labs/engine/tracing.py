@@ -4,8 +4,6 @@ A tracer takes the place of a simulation and only listens, so the chunks and the
 same. What it finds has the form of events, with a negative seq if the run never recorded them.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -4,8 +4,6 @@ A node's `config` is the run's parameters. A change reaches all nodes at once, a
 stopped, and is kept on their disks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -7,8 +7,6 @@ lab makes that safe: `attempts_max`. An operation whose answer never came is `in
 nobody knows whether it took effect.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from functools import cache
 from itertools import accumulate

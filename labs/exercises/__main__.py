@@ -1,7 +1,5 @@
 """Judge a node. The exit status is 0 if it passes, 1 if it fails, 3 if that is unknown."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

@@ -2,8 +2,6 @@
 that rules demand progress only where it is possible.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from typing import Any

@@ -10,8 +10,6 @@ a node crashes, or when a monitor reports a safety violation. It goes on after a
 because the lost data that caused it may yet come to light.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress

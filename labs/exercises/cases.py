@@ -2,8 +2,6 @@
 each time. Any part of a case is a case too, in which every fault ends.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Literal, TypeVar

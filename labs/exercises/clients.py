@@ -6,8 +6,6 @@ indefinite error and a malformed reply are all `info`, so a checker lets the ope
 at any later time, or never. A call whose time comes while the client is busy waits its turn.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, get_origin

@@ -1,7 +1,5 @@
 """The lab in which one source meets one case: the student's nodes, services and clients."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """What an exercise declares. Its folder has `brief.md`, `starter.py` and `reference.py`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property

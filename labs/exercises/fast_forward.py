@@ -9,8 +9,6 @@ from everything, runs its next few hundred timers, and then freezes until the ho
 nodes' clocks move by the same amount. Like a tap, this fault is for tests and not for a live lab.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.definition import Action, Arg

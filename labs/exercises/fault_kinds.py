@@ -1,7 +1,5 @@
 """The kinds of fault that the `generator` draws from, by what a task announces."""
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial

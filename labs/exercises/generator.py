@@ -12,8 +12,6 @@ Sources: Groce and others, "Swarm Testing", ISSTA 2012; Burckhardt and others, "
 Scheduler with Probabilistic Guarantees of Finding Bugs", ASPLOS 2010.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from itertools import accumulate

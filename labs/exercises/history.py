@@ -11,8 +11,6 @@ may demand progress only where it was possible. They ask `calm` (nothing was wro
 (nothing changed) or `reached` (these nodes could work together).
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

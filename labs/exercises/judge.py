@@ -14,8 +14,6 @@ limits merely protect a worker. A search that reaches one is unknown and `transi
 resumed. If a later phase reaches one, the counterexample is larger or less detailed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass

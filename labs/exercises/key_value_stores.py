@@ -7,8 +7,6 @@ A store joins only the clusters of programs that contain its name, so that the p
 ones. Its data is not part of a checkpoint, so the live lab of a planted bug cannot have one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from random import Random
 

@@ -4,8 +4,6 @@ They choose messages by their link and never by their content, so they act on an
 services' messages are among them. No rule demands progress until such a fault has ended.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

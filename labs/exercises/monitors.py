@@ -1,7 +1,5 @@
 """Rules as invariants of the engine, so that the player shows a violation at its moment."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 from labs.engine.checkers import Invariant, Violation

@@ -1,7 +1,5 @@
 """A nemesis draws the faults of one kind for a case, and says beforehand what it will do."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any

@@ -5,8 +5,6 @@ Another design may need a step more, wait longer or give its nodes other roles, 
 the pattern in these ways.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A node with a planted bug. The student breaks it by hand in a live lab, and then repairs it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path

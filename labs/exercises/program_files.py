@@ -3,8 +3,6 @@
 Some seeds derive from the text, so one file must give the same text in both places.
 """
 
-from __future__ import annotations
-
 import codecs
 import io
 import re

@@ -4,8 +4,6 @@ It holds the events, so a site plays it without the code and without a sandbox. 
 such a file, so it proves nothing. It also holds the case, which repeats the run with other code.
 """
 
-from __future__ import annotations
-
 import gzip
 import zlib
 from collections.abc import Iterable, Iterator

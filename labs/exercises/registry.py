@@ -1,7 +1,5 @@
 """Exercises and planted bugs arrive by existing, as folders of `track/` and `bugs/`."""
 
-from __future__ import annotations
-
 import pkgutil
 from collections.abc import Mapping
 from functools import cache

@@ -1,7 +1,5 @@
 """A verdict as lines for a terminal. They hold no timings, so equal verdicts give equal lines."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from math import inf

@@ -5,8 +5,6 @@ So a right node must keep it in every beginning of every case: a rule that deman
 asks the history whether the cluster was calm for long enough.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Trusted nodes that a student's node works with: a database, a broker, a storage."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.node import Context, Node

@@ -5,8 +5,6 @@ repeated until none helps or the budget is spent. If none helps, no single opera
 be left out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Annotated solutions: the reference, with the notes of `solution.yaml` in its folder."""
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import pairwise
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The folder in which a student begins, as the site's download and `exercise start` give it."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from pathlib import Path

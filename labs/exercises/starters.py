@@ -1,7 +1,5 @@
 """The languages in which an exercise can be solved, and the files that a student begins with."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Recognises a program for Maelstrom, which the judge can run only as a WebAssembly module."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from pathlib import PurePath

@@ -1,7 +1,5 @@
 """The steps of a schedule that is written by hand, with times in milliseconds."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.exercises.cases import Call, Fault

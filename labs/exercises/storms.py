@@ -8,8 +8,6 @@ large batch, whose messages differ. A storm has many old messages at once, and t
 A much higher limit catches storms whose messages all differ, or that grow huge while still young.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from labs.engine.events import MessageEvent

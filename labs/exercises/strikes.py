@@ -8,8 +8,6 @@ All of this may happen in any network, so a strike that misreads a node merely m
 demands progress until its last step. Like a tap, it is for tests and not for a live lab.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any, Literal

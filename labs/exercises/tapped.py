@@ -1,7 +1,5 @@
 """A node or service whose messages are shown to the faults in `taps` and `message_faults`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import product
 

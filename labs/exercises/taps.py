@@ -5,8 +5,6 @@ A tap is a function in the node, so a run with taps has no checkpoints: they are
 for the live lab of a planted bug.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any
 

@@ -5,8 +5,6 @@ fault begins a microsecond after the step, when that step's messages are on thei
 step it could not, because a node that wakes up from a pause is still working through its inbox.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from typing import Any

@@ -1,7 +1,5 @@
 """What the judge says, as data that JSON can hold. Its texts may quote a student's node."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 import msgspec

@@ -20,8 +20,6 @@
   every second, so those of a dead process expire and an empty Redis is filled again.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

@@ -1,7 +1,5 @@
 """Many sockets of a web process ask the same kind of question. One round trip answers them all."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable

@@ -6,8 +6,6 @@ in time and not in players, so a slower machine admits fewer players without any
 The same reports tell the headroom, which is the part of that time that nothing uses at present.
 """
 
-from __future__ import annotations
-
 import math
 import os
 import socket

@@ -3,8 +3,6 @@
 A few are kept in Redis for each run, spread over it, and the newest ones.
 """
 
-from __future__ import annotations
-
 import uuid
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Sequence

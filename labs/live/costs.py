@@ -8,8 +8,6 @@
   needs to pay for that slice. The schedule takes no job of a throttled owner.
 """
 
-from __future__ import annotations
-
 from hashlib import blake2b
 
 import msgspec

@@ -1,7 +1,5 @@
 """Lets the processes of one machine share what they know about runs that do not return."""
 
-from __future__ import annotations
-
 import fcntl
 import logging
 import os

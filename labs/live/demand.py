@@ -1,7 +1,5 @@
 """From what one socket asks for to work for the workers: quotas, admission, schedule."""
 
-from __future__ import annotations
-
 import time
 import uuid
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The JSON frames that a browser may send on `/ws/runs/<id>/`. Others are refused."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Annotated, Any
 

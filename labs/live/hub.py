@@ -10,8 +10,6 @@ out again; before the first chunk of a newer revision the player is told `rewoun
 never be overtaken. A player that falls behind is told to say hello again from its cursor.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

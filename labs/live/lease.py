@@ -5,8 +5,6 @@ who asks meanwhile only says how far the run is wanted. The worker reads that wh
 again when it ends. A lease runs out by itself, so a worker that died keeps nobody waiting.
 """
 
-from __future__ import annotations
-
 import uuid
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """One-off requests: a worker computes something for one player, outside the stream of the run."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from functools import partial

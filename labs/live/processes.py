@@ -4,8 +4,6 @@ Such a run has the events that the simulator would give it, so it is stored, rew
 any other. Starting processes costs more than a slice, so a worker keeps them for the next one.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -2,8 +2,6 @@
 frames one socket may send.
 """
 
-from __future__ import annotations
-
 import contextlib
 import time
 import uuid

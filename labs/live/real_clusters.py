@@ -4,8 +4,6 @@ A task names no run. It only wakes a free process, which takes the first run fro
 `labs.runs.real_queue`, so a lost or doubled task does no harm. Waiting pages keep sending them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import multiprocessing

@@ -7,8 +7,6 @@ All chunks have revision 0, and `need` and `seek` are ignored. A run in wall-clo
 servers accepts commands while it lasts, but ignores their `at_us` and `branch`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import time

@@ -1,7 +1,5 @@
 """The Redis that holds chunks, checkpoints and the schedule, and the Lua scripts that it runs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar

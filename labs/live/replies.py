@@ -20,8 +20,6 @@ The code of a refusal is malformed, denied, unavailable, unknown_action, bad_arg
     no_sandbox   no sandbox worker can continue this run on real processes now
 """
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

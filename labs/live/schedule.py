@@ -13,8 +13,6 @@ would reach the end of what is computed. A player who has just acted waits alrea
 All times are milliseconds on the clock of Redis.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterable, Sequence
 

@@ -10,8 +10,6 @@ Frames are stored deflated. Each appended chunk is also published, on a channel 
 its stream (`labs.live.hub`).
 """
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import dataclass
 from typing import Any

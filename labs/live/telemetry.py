@@ -13,8 +13,6 @@ machine. Spans are joined after their command has finished, so no process needs 
 SDK.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import socket

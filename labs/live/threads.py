@@ -5,8 +5,6 @@ asynchronous code would share: while a class hands in, a command in a lab waits 
 nor for another player's run.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor

@@ -5,8 +5,6 @@ and the notes that the lab declares with `mark` or that a figure names as moment
 receives them in a `marks` frame.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any
 

@@ -4,8 +4,6 @@ Such a run holds a process of the sandbox worker for as long as it lasts. So it 
 site makes one at a time, in the order in which they were asked for.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator, Mapping
 from typing import Any

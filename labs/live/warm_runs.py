@@ -4,8 +4,6 @@ All of it follows from the command log, and is compared with the log before it i
 that remembers nothing computes the same chunks, only later.
 """
 
-from __future__ import annotations
-
 import time
 import uuid
 from collections import OrderedDict, deque

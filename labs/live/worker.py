@@ -5,8 +5,6 @@ lost (the player asks again), done twice (the second append is refused) or taken
 next one begins at the newest checkpoint that fits the log).
 """
 
-from __future__ import annotations
-
 import math
 import time
 import uuid

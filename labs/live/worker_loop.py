@@ -5,8 +5,6 @@ starts, replaces and stops these processes. A slice is no Celery task: the messa
 than the slice, and could neither have a deadline nor find the process that remembers the run.
 """
 
-from __future__ import annotations
-
 import gc
 import logging
 import os

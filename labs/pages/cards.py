@@ -6,8 +6,6 @@ have theirs in `cards.yaml` and in the templates `pictures/KIND/SLUG.svg`. Whate
 the default of its kind.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 from collections.abc import Iterable, Sequence

@@ -5,8 +5,6 @@ the controls that its solution and its near miss use. A control always offers th
 and the order of the controls is the lab's, so neither gives the solution away.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import asdict, replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Two runs of one lab side by side, and what a player asks about the relatives of its run."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

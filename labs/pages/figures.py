@@ -1,7 +1,5 @@
 """Which figure a page shows, with the controls and numbers that its author chose."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence, Set
 from typing import Any
 

@@ -4,8 +4,6 @@ A figure gets its former controls only beside such a guide. It keeps today's pic
 The list gets no new entries: see retired_figures.py.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """How the labs and their figures are arranged for a visitor, according to each `card.yaml`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

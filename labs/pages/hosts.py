@@ -1,7 +1,5 @@
 """What the player asks about real processes: whether there are any, to start and to end a run."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

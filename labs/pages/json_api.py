@@ -1,7 +1,5 @@
 """How the labs' JSON doors read what they are asked, find the run it is about, and say no."""
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections.abc import Callable

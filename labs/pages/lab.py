@@ -1,7 +1,5 @@
 """Pages of the labs, and the one door by which a browser starts a run."""
 
-from __future__ import annotations
-
 import json
 import uuid
 from typing import Any

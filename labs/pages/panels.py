@@ -4,8 +4,6 @@ A panel is a file, `static/player/panels/<name>.js`. A page names all modules th
 HTML, so that the browser fetches them at the same time and not one import after the other.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from pathlib import Path

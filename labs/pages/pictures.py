@@ -5,8 +5,6 @@ LABS_DIR or in another package may be added after the static files were collecte
 container, and a mistake in it must not stop `collectstatic`. A view therefore serves its pictures.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from contextlib import suppress

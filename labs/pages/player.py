@@ -1,7 +1,5 @@
 """What a page needs to show a lab: the context of `templates/labs/player.html`."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from functools import cache

@@ -1,7 +1,5 @@
 """What a page adds to the player's context for a lab on real servers."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -9,8 +9,6 @@ which get no new entries:
     released_figures.json    removed controls, numbers and actions, whose guides are left out
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Set
 from functools import cache

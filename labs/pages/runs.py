@@ -2,8 +2,6 @@
 owner; a share link shows a copy.
 """
 
-from __future__ import annotations
-
 import re
 import uuid
 from typing import Any

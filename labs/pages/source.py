@@ -9,8 +9,6 @@ it; a timer by the branch of `on_timer` that asks for its name; a note stands wh
 it. Functions count where the node's class finds them.
 """
 
-from __future__ import annotations
-
 import ast
 import hashlib
 import inspect

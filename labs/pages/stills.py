@@ -7,8 +7,6 @@ An entry may also have an *opening*: the moment of the untouched run, or of the 
 that a reader sees first.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Lists the pictures that the workbench can put on its stage, and the runs that each can draw."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import asdict
 from functools import cache

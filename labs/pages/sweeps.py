@@ -2,8 +2,6 @@
 of squares.
 """
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Any request of a run: JSON for the waterfall."""
 
-from __future__ import annotations
-
 import uuid
 
 from django.http import HttpRequest, JsonResponse

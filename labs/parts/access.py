@@ -1,7 +1,5 @@
 """How actions, checkers and goals reach the nodes of a run."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

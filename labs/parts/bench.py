@@ -4,8 +4,6 @@
 database. The figure is simulated seconds for each second of one processor core.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Mapping

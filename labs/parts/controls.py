@@ -1,7 +1,5 @@
 """Controls and numbers that the figures of several labs share."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -4,8 +4,6 @@
 name or a cycle of calls, is refused with a message that says what is wrong and how to fix it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from itertools import cycle

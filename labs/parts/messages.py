@@ -1,7 +1,5 @@
 """What servers say to each other."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 import msgspec

@@ -1,7 +1,5 @@
 """How graphs of components are drawn, and the panels that they share (docs/extending/panels.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -25,8 +25,6 @@ Integers only: a price by time is in millionths of a dollar, one by request in b
 by byte in trillionths. A dollar for a gigabyte is a thousand trillionths for a byte.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 MONTH_HOURS = 730

@@ -1,7 +1,5 @@
 """Rules can change during a run, so a part says in its snapshot which of its rules are off."""
 
-from __future__ import annotations
-
 RULES_OFF = "rules_off"  # the field, for `topology["off"]`
 
 

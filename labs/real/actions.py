@@ -1,7 +1,5 @@
 """The actions of real labs. The faults are the engine's, in the words of real processes."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 from typing import Any

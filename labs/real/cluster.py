@@ -8,8 +8,6 @@ The engine's faults work here as they do in a simulation. They change the status
 condition of a link in the journal, and this class makes the real servers and the proxy follow.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Mapping

@@ -1,7 +1,5 @@
 """`manage.py real LAB`: plays a scenario or a file of commands on real servers, without a site."""
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import json

@@ -7,8 +7,6 @@ Each command is a numbered job, which leaves the notes `typed`, `printed`, perha
 `answered`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import re

@@ -1,7 +1,5 @@
 """What a lab on real servers declares. It is a `Lab`, so pages, lessons and quizzes can use it."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -2,8 +2,6 @@
 and on machines that cannot run one. `manage.py real LAB --record` makes it again.
 """
 
-from __future__ import annotations
-
 import gzip
 import json
 from collections.abc import Iterable, Iterator

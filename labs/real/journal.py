@@ -5,8 +5,6 @@ servers report. Invariants, goals, keyframes and the player therefore work as fo
 Much of what is written here comes from a server that a student can influence, so all is bounded.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

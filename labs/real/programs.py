@@ -1,7 +1,5 @@
 """Finds the programs of real systems in their pinned versions, or downloads them on first use."""
 
-from __future__ import annotations
-
 import asyncio
 import fcntl
 import os

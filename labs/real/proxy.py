@@ -9,8 +9,6 @@ arrive when the link is repaired, unless their sender was killed meanwhile. A lo
 real network is harsher, because connections time out there and lose their undelivered bytes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket

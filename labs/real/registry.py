@@ -1,7 +1,5 @@
 """A real system arrives by existing: every folder of `labs/real/systems/` lists its `LABS`."""
 
-from __future__ import annotations
-
 import pkgutil
 from collections.abc import Mapping
 from functools import cache

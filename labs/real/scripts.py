@@ -1,7 +1,5 @@
 """Scripts play a scenario as a student would. Real timing varies, so they wait for what happens."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 from typing import Any, cast

@@ -1,7 +1,5 @@
 """One server of a real cluster: its jail, the programs in it, and their log."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import shlex

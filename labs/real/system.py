@@ -1,7 +1,5 @@
 """What a lab tells the cluster about its system: how to start a server, and how to observe it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any

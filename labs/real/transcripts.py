@@ -1,7 +1,5 @@
 """Types a list of commands into a lab's first console, and collects what each one printed."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections import deque

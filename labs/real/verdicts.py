@@ -1,7 +1,5 @@
 """The engine's history checkers as invariants, so that a real run is judged while it goes on."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 from typing import ClassVar

@@ -14,8 +14,6 @@ so every release must keep offering them:
     catalog.__main__    exercises.registry
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterable, Mapping
 from contextlib import suppress

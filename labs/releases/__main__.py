@@ -1,7 +1,5 @@
 """`python -m labs.releases`: freeze the simulation code of this checkout, or check that it is."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 

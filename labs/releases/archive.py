@@ -9,8 +9,6 @@ two layouts:
   manifest maps all names to digests. The project ships these, so each file is stored once.
 """
 
-from __future__ import annotations
-
 import io
 import zipfile
 from collections.abc import Mapping, Sequence

@@ -5,8 +5,6 @@ checksum lets CI verify. Between releases there is at most one more archive, `un
 which every freeze replaces.
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 from pathlib import Path
 

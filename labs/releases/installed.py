@@ -1,7 +1,5 @@
 """The code that is installed now: the labs of the catalogue, of exercises and of planted bugs."""
 
-from __future__ import annotations
-
 from functools import cache
 from hashlib import blake2b
 from pathlib import Path

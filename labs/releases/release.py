@@ -5,8 +5,6 @@ shared with the current code: `engine.events`, since the player and stored recor
 schema, and `engine.errors`, so that callers catch the same exceptions from every release.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import secrets

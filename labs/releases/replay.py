@@ -3,8 +3,6 @@
 The output is that of `python -m labs.catalog` in the release that made the run.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from pathlib import Path

@@ -4,8 +4,6 @@
  "scenario", "parameters", "seed", "name", "commands": [{"at_us", "action", "args"}]}
 """
 
-from __future__ import annotations
-
 import json
 from typing import Annotated, Any, Literal
 

@@ -13,8 +13,6 @@ A run on real servers cannot be replayed. Its goal was judged by the worker that
 the verdict is read from the recording.
 """
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections.abc import Collection, Mapping, Sequence

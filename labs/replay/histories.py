@@ -4,8 +4,6 @@ Computed when somebody asks, from the beginning of the run to the moment that wa
 cannot be decided in time is said to be unknown, never to hold.
 """
 
-from __future__ import annotations
-
 import time
 import uuid
 from collections.abc import Iterable

@@ -7,8 +7,6 @@ makes a run of it. All that goes in and out is plain data, since it is kept with
 grades.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Mapping, Sequence

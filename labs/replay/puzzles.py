@@ -1,7 +1,5 @@
 """Plays the answer to a puzzle on a worker, with the code that dealt it and within its budget."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any

@@ -6,8 +6,6 @@ gets its turn; what they found stands in Redis under the sweep's id for an hour.
 loses one seed, which the next look at the sweep gives out again.
 """
 
-from __future__ import annotations
-
 import json
 import time
 import uuid

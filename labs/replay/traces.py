@@ -4,8 +4,6 @@ The browser repeats its question until it has the answer. Each time that nobody 
 worker does one step. So work ends when nobody asks, and a worker that dies loses one step.
 """
 
-from __future__ import annotations
-
 import math
 import time
 import uuid

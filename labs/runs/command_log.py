@@ -4,8 +4,6 @@ A command is in PostgreSQL before anybody is told that it was accepted. It is ad
 it was meant for or not at all, so two tabs cannot both be right.
 """
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections.abc import Mapping

@@ -11,8 +11,6 @@ The link's key has 128 bits. `Referrer-Policy: same-origin` keeps it from leakin
 `no-referrer` would send forms with `Origin: null`, which Django rejects.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Iterable
 from typing import Any

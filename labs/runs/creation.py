@@ -1,7 +1,5 @@
 """How a run comes to be: from a scenario, or with the log of another run."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping
 from typing import Any

@@ -2,8 +2,6 @@
 last look; this is about their logs.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from django.utils import timezone

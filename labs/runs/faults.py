@@ -6,8 +6,6 @@ close a lab that works for the rest of the class. Enough commands exhaust the bu
 too, so one person alone can set a lab aside only for themselves.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import uuid

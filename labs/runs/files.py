@@ -3,8 +3,6 @@ what was seen is computed again. The exception is a run of a student's own node,
 `labs.exercises.recording_file`.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -5,8 +5,6 @@ Only the first two are listed on the site. The nodes of an exercise are a studen
 describes recordings and is never computed here. Neither is a real system's.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 

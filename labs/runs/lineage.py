@@ -6,8 +6,6 @@ its log behind that shared beginning. So "since branching" stays true when the p
 the branch was made.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -5,8 +5,6 @@ orders it by storing an empty one. Only ordered starts are computed, so a visito
 site simulate whatever they like.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Mapping, Sequence

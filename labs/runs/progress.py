@@ -13,8 +13,6 @@ A worker is some seconds ahead of the student. What it saw beyond a later comman
 the statement that adds the command takes that back (`labs/runs.py`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -5,8 +5,6 @@ A place in it lasts only while its owner's page renews it. A user has one cluste
 or running, and a new one ends the earlier one.
 """
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import astuple
 from datetime import timedelta

@@ -8,8 +8,6 @@ real servers.
   that died leaves a shorter recording and keeps nobody waiting.
 """
 
-from __future__ import annotations
-
 import math
 import uuid
 import zlib

@@ -18,8 +18,6 @@ Who may view a run may take a copy, which is then their own. A shared copy never
 shows tomorrow what it showed today.
 """
 
-from __future__ import annotations
-
 import secrets
 from dataclasses import dataclass
 from typing import Any

@@ -7,8 +7,6 @@ such labs in the database, where it is part of every backup and outlives the lab
 A run on real servers is a recording, which is never computed, so the installed lab shows them all.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Iterator
 from functools import cache

@@ -1,7 +1,5 @@
 """What runs, but cannot do what it was drawn for. The judge takes such a design as it is."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

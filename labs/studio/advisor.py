@@ -5,8 +5,6 @@ earlier ones, and the result is judged like any design, so the advice is known t
 A design that meets every scenario is played again with less of each expensive component.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import islice
 from typing import Any

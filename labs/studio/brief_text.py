@@ -1,7 +1,5 @@
 """A brief as written: YAML with the fields of `Brief` (docs/extending/briefs.md)."""
 
-from __future__ import annotations
-
 import re
 from difflib import get_close_matches
 from typing import Any

@@ -1,7 +1,5 @@
 """Editions of a brief: what a later one demands anew, and what an assignment keeps of its own."""
 
-from __future__ import annotations
-
 from msgspec import UNSET
 
 from labs.catalog.studio.brief import Brief

@@ -1,7 +1,5 @@
 """Why a component is there: what it did in the runs, and what it costs."""
 
-from __future__ import annotations
-
 from statistics import fmean
 
 from labs.catalog.studio.brief import HOURS, ORDINARY, Brief

@@ -1,7 +1,5 @@
 """Changes of a design that the board offers and the judge tries."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import chain, count
 

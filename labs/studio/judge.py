@@ -5,8 +5,6 @@ cost. A missed scenario is played again with possible remedies, which shows whic
 cause. What to do about it is for `advisor` to say.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from itertools import islice

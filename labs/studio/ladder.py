@@ -1,7 +1,5 @@
 """The chapters of the shop in their order, what is open in each, and our solutions."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 from typing import NamedTuple

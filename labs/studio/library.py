@@ -1,7 +1,5 @@
 """The briefs of the course, and a design that meets each. No browser gets these designs."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

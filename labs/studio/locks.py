@@ -1,7 +1,5 @@
 """Finds the parts and settings of a design that its chapter has not opened yet."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """What cannot work in a design, found without running it. Each problem comes with a fix."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

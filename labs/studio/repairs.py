@@ -1,7 +1,5 @@
 """Turns the remedies of a failed run into designs that the student could draw, and into words."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Finds waste in a design by shrinking each component and playing the scenarios again."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

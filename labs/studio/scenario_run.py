@@ -1,7 +1,5 @@
 """One run of the judge: a design, a scenario and a seed. Every request counts, not a sample."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

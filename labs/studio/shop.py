@@ -1,7 +1,5 @@
 """The shop that a student grows through the course: how a design gets into the next chapter."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from msgspec.structs import replace

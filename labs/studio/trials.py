@@ -5,8 +5,6 @@ is deterministic, which lets it resume by starting over and reading the result o
 from `known` instead of playing it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from hashlib import blake2b

@@ -1,7 +1,5 @@
 """What the judge says of a design. All of it may be shown to the student."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -10,8 +10,6 @@ Copies of a class share the lesson that stores their added pages, so each of tho
 the classes that plan it.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Prerequisites form a graph, whose lines would cross. A tree's lines never do, an
 out as nested lists at any width. So each view draws a tree, and names the remaining prerequisites.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from graphlib import TopologicalSorter

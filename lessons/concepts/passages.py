@@ -5,8 +5,6 @@ concepts if that page has it. A question that names no pages needs the section i
 but a section with a whole quiz may hold nothing else, so there its concepts decide.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property

@@ -4,8 +4,6 @@ Everything follows from the topic's concepts, and only what the reader may read 
 Lessons know no classes, so whoever shows one of its questions must mind the reader's own exam.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator

@@ -2,8 +2,6 @@
 tables of questions.
 """
 
-from __future__ import annotations
-
 import datetime
 import io
 import re

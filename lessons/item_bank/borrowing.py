@@ -3,8 +3,6 @@
 Every author can read a lesson's text and try its quizzes, so it can refer only to public questions.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace

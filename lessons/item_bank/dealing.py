@@ -5,8 +5,6 @@ records its pick, and a printed paper matches a key that is printed later. Attem
 are dealt, and use `deal_paper`.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress

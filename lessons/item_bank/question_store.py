@@ -1,7 +1,5 @@
 """Stores the questions of a published lesson, and reads a stored version back as a question."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Collection, Mapping, Sequence

@@ -3,8 +3,6 @@
 Lessons know no classes, so the function that `LESSONS_QUIZ_USES` names says who takes a quiz.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -6,8 +6,6 @@ such a question is taken only for a part that would otherwise have none, or when
 variants are nearly used up.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

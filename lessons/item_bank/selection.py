@@ -5,8 +5,6 @@ later changes to the bank do not reach it. Papers are drawn with hashes, so that
 same paper in every version of Python.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass

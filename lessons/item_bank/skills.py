@@ -1,7 +1,5 @@
 """What a question asks for, and how much of each skill a drawn paper should have."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from decimal import Decimal

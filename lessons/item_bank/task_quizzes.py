@@ -4,8 +4,6 @@ Each task has one such quiz, which all classes share and no lesson contains. Its
 stored like any others. Their ids contain an underscore, which an author's ids cannot.
 """
 
-from __future__ import annotations
-
 from hashlib import blake2b
 from typing import Any
 

@@ -3,8 +3,6 @@
 Privacy goes by id, so it does not stop anybody from practising the twin of an exam's question.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import unicodedata

@@ -1,7 +1,5 @@
 """Picks stored variants of predictions, and asks for more of them (see `variant_stock`)."""
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

@@ -10,8 +10,6 @@ sees. The 32 public runs of a question that an earlier release stored always bel
 which may have shown them.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 import time

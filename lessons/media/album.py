@@ -1,7 +1,5 @@
 """The pictures and attachments of one import. They are stored only when all of it has succeeded."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from lessons.conversion import limits, progress

@@ -2,8 +2,6 @@
 only in a conversion's child process.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 

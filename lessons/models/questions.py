@@ -4,8 +4,6 @@ A version is never changed, because answers and marks point at it. Publishing th
 finds the same version by its hash. `lessons.item_bank.question_store` writes these tables.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.conf import settings

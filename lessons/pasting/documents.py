@@ -2,8 +2,6 @@
 child process, and stores nothing.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The result of a conversion. The web process can load this without the readers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, TypedDict
 

@@ -1,7 +1,5 @@
 """What is read from a PDF: its pages, with their pictures and their lines of text."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

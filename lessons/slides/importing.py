@@ -1,7 +1,5 @@
 """Converts a PDF of slides, under the limits for slides."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

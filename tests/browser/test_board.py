@@ -1,7 +1,5 @@
 """The studio's board on the whole site: with keys, fingers and a mouse, offline, and in a run."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

@@ -2,8 +2,6 @@
 it cannot read.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -4,8 +4,6 @@ A history is drawn as its events in order: `A>write 1` is A's invoke, `A.` its o
 of 1, `A!` its fail, `A?` its info.
 """
 
-from __future__ import annotations
-
 import json
 
 import msgspec

@@ -2,8 +2,6 @@
 register made.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

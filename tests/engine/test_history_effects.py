@@ -6,8 +6,6 @@ unknown, `*7` takes effect; `>7@A/x` by process A about key x, `*7#p` at place p
 is an acquire with token 33 and `*A 33` an effect.
 """
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -2,8 +2,6 @@
 histories.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import json
 

@@ -2,8 +2,6 @@
 histories; and long histories.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise, permutations
 
 import msgspec

@@ -5,8 +5,6 @@ A history is drawn as its steps in order: `A: x=1` writes 1, `A: x?1` reads 1, `
 other, so of two steps the earlier one is over before the other begins.
 """
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """The pure modules of the studio's board."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Callable

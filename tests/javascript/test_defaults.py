@@ -2,8 +2,6 @@
 something.
 """
 
-from __future__ import annotations
-
 import itertools
 import json
 from typing import Any

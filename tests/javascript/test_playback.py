@@ -1,7 +1,5 @@
 """The player's pure modules with chunks of the real engine: reducer, playback, layout and words."""
 
-from __future__ import annotations
-
 import copy
 import json
 from typing import Any

@@ -1,7 +1,5 @@
 """People of three regions ask a shop in Frankfurt, each through a gateway next to them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ server's part of docs/internals/stream.md.
 What is tested here is the browser's side alone; tests/browser holds the stories on the whole site.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import threading

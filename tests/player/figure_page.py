@@ -1,7 +1,5 @@
 """Opens a figure on the stage, operates its controls, and looks for overlaps."""
 
-from __future__ import annotations
-
 import os
 from typing import Any
 

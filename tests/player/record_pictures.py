@@ -5,8 +5,6 @@
 The files keep the scene's classes instead of colours, so they follow the page's theme.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import asdict
 from typing import Any

@@ -1,7 +1,5 @@
 """Partitions and queues in the log panel, and work after the answer in the waterfall."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

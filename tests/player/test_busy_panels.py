@@ -2,8 +2,6 @@
 the playhead came; what a frame costs.
 """
 
-from __future__ import annotations
-
 import re
 import statistics
 from typing import Any

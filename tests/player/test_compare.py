@@ -2,8 +2,6 @@
 into each other's way.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

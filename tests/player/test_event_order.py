@@ -1,7 +1,5 @@
 """Two events of the space-time panel are chosen, and it says which came first."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

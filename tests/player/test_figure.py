@@ -1,7 +1,5 @@
 """A figure's controls are commands of its run, and the workbench shows that same run."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

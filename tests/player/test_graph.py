@@ -1,7 +1,5 @@
 """The panel that draws a directed graph and marks its cycles."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from playwright.sync_api import expect

@@ -1,7 +1,5 @@
 """A guide goes at the reader's pace: predict, act, watch, pause on the result, Next."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """How a page loads the modules, and those that need a browser. See also tests/javascript."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A lab's own guide, on the story of the home page: each step has a run and a button of its own."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """State machine, source, events, checks, challenges, and the jumps of the timeline."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

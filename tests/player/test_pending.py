@@ -2,8 +2,6 @@
 to each alone.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Placing voters, edge functions and read replicas on a map, by pointer and by keyboard."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -2,8 +2,6 @@
 stands in the selects.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

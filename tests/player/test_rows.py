@@ -1,7 +1,5 @@
 """A list that nodes keep, as a table for each of them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

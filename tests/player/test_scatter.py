@@ -1,7 +1,5 @@
 """One number of a box against another, and boxes that nobody watches."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

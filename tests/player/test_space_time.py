@@ -2,8 +2,6 @@
 frame costs.
 """
 
-from __future__ import annotations
-
 import copy
 import json
 from itertools import pairwise

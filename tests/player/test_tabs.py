@@ -1,7 +1,5 @@
 """The bar of panels: every panel can be reached, however many there are."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

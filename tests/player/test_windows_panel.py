@@ -1,7 +1,5 @@
 """Windows of event time, with the watermark and late events."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

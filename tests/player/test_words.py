@@ -1,7 +1,5 @@
 """What the player says: failures by what happened, and nothing by an internal name."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

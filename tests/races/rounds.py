@@ -5,8 +5,6 @@ reads the logs alone and says what they come to, by rules written here once more
 site's own code.
 """
 
-from __future__ import annotations
-
 import sys
 import threading
 import uuid

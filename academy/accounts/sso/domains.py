@@ -12,8 +12,6 @@ with `OIDC_DOMAINS` whenever they are used, so a change of that setting applies 
 | `admitted_by` | why it counts as the school's login, which it then does for good; "" if not |
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Any
 from urllib.parse import urlsplit

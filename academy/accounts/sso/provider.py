@@ -2,8 +2,6 @@
 only the views that talk to the provider do that.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import Any
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from typing import Any
 
 from allauth.core.ratelimit import consume_or_429

@@ -4,8 +4,6 @@ Whatever is not named here is closed, so a new page is closed by default. This o
 away: every view that it lets through still checks who is asking.
 """
 
-from __future__ import annotations
-
 import re
 import uuid
 from collections.abc import Callable

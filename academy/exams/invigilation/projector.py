@@ -1,7 +1,5 @@
 """The page that shows a room its code. It names no student, and shows one sitting at a time."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """A seat in words, as one row of Live. Those who need the staff come first."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta

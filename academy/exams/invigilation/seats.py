@@ -1,7 +1,5 @@
 """Each student's standing with what happens in the room, from a fixed number of queries."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any

@@ -4,8 +4,6 @@ Each web process checks all its sockets together, with one query every few secon
 waits for a check. The socket of an attempt's clock checks its device by itself.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Collection
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The actions that Live offers, and those among them that need to know about the room."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django import forms

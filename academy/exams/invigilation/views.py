@@ -2,8 +2,6 @@
 each is a page.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable
 from typing import Any

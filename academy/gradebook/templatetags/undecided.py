@@ -1,7 +1,5 @@
 """The gradebook's entries of "Needs you"."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django import template

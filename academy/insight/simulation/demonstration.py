@@ -2,8 +2,6 @@
 who are in it.
 """
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import Any
 

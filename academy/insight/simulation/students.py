@@ -6,8 +6,6 @@ student's number and the question, so the same seed makes the same class; what a
 attempt is drawn by the site itself and differs.
 """
 
-from __future__ import annotations
-
 import math
 import uuid
 from collections.abc import Iterator, Mapping, Sequence

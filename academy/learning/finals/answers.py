@@ -4,8 +4,6 @@ The latest finals count together, so the best of many never stands alone. A fina
 afterwards, so a problem that any final asked in the week before is left out.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections import defaultdict
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Asks one more question about each lesson that a final has left undecided."""
 
-from __future__ import annotations
-
 from django.db.models import Q
 
 from academy.learning import reviews

@@ -1,7 +1,5 @@
 """Finds a student's own design for the report."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.db.models import Q

@@ -9,8 +9,6 @@ are all right, and so hard to guess that both ways of passing together stay with
 limit. The limit on the whole result is checked without them, so they give a guesser no second try.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from math import exp, log, prod

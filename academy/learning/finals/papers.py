@@ -1,7 +1,5 @@
 """Draws the final of a route from the public questions about its pages."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

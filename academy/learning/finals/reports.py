@@ -4,8 +4,6 @@ A report is plain data, because the links of earlier releases store a copy. Thos
 readable, so only ever add fields, each with a default.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import date

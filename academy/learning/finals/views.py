@@ -1,7 +1,5 @@
 """The last page of a route. It shows only the asker's own results."""
 
-from __future__ import annotations
-
 from urllib.parse import urlencode
 
 from django.contrib import messages

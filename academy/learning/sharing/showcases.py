@@ -5,8 +5,6 @@ ever add fields, each with a default. An exam can begin after the copy was made,
 is applied again whenever one is shown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Choosing, sharing and revoking a page. Only the views under a key show somebody else's work."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

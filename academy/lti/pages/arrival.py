@@ -1,7 +1,5 @@
 """A verified launch in the site's own window: log the person in, enrol them, and show the page."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from allauth.account.adapter import get_adapter

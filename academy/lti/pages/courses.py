@@ -1,7 +1,5 @@
 """The instructor's pages: connect a course to a class, and see what the platform has answered."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The few pages that a platform may show in a frame. None of them uses a session."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Sequence
 from functools import wraps

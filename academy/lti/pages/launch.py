@@ -10,8 +10,6 @@ registered platform may frame a launch. Forms there are protected by the `Origin
 a CSRF cookie.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.conf import settings

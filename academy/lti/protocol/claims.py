@@ -1,7 +1,5 @@
 """Reading what a platform says. It is signed, but it need not be well formed."""
 
-from __future__ import annotations
-
 import re
 from decimal import Decimal, InvalidOperation
 from typing import Any

@@ -1,7 +1,5 @@
 """JSON Web Tokens: signing the site's, and verifying a platform's."""
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 import time

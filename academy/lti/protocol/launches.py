@@ -8,8 +8,6 @@ The content picker needs no secret, because it always runs in a frame, where a b
 nothing. It logs nobody in, and only returns links to the address in the platform's signed token.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -2,8 +2,6 @@
 platform that can log people in, so it needs an administrator's one-time link.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any

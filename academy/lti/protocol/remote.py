@@ -6,8 +6,6 @@ moment later gains nothing, because the host behind it would need the name's cer
 are not followed. `academy.web.outside` limits the time, and frees what a waiting page would hold.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import json
 import re

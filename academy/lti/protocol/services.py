@@ -2,8 +2,6 @@
 subclass Unavailable if another try may succeed.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ Nights build on each other for as long as they begin from the same design. When 
 later chapter, its design takes over, and a new series begins.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a student's nights add to the shop's page, the design document and the page to share."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from itertools import zip_longest
 

@@ -1,7 +1,5 @@
 """The two ways to close a night: a repair that the judge passes, or an accepted risk."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.db import transaction

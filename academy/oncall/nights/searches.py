@@ -1,7 +1,5 @@
 """The search for a night. It is a judgement, so it shares the judge's queue and its limits."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

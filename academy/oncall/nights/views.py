@@ -1,7 +1,5 @@
 """The page of a student's nights, and what follows a shift there. `id` is that of the shift."""
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

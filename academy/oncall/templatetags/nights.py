@@ -1,7 +1,5 @@
 """The nights on the pages of the shop, which stand below this package."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django import template

@@ -1,7 +1,5 @@
 """Compares the answers that the site confirmed to students with those in its database."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection
 from typing import Any

@@ -5,8 +5,6 @@ files of each page over six connections. `tests/browser/test_bench_requests.py` 
 requests with those of a real browser.
 """
 
-from __future__ import annotations
-
 import gzip
 import http.client
 import json

@@ -16,8 +16,6 @@ Nobody presses a button twice, and a run fails if a student gets no receipt. Beh
 processes are restarted in turn once half of the class is halfway through its questions.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import math

@@ -1,7 +1,5 @@
 """A class of its own on a throw-away site, for students that are simulated over HTTP."""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Container

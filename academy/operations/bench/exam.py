@@ -10,8 +10,6 @@ The idle site's cost varies, so it is measured in several periods. A step that d
 from that noise is reported as such, and left out of the total.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import math

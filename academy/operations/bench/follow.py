@@ -2,8 +2,6 @@
 their own. In between, it votes. Prints JSON; called by `academy.operations.bench.main`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import math

@@ -5,8 +5,6 @@ Each student begins on a random page and spends the minutes on it that the site 
 plays while its guide is followed. Its socket then stays open until the page is turned.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import math

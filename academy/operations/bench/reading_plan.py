@@ -3,8 +3,6 @@ lessons. The player's JavaScript decides when a guide's step is done, so a simul
 approximates it: each step gets one action and then some time to watch.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@
 The first cluster of a lab is not counted, since it may have to download its program.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

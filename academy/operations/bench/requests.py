@@ -7,8 +7,6 @@ server. The common requests pass through the ASGI application, and are compared 
 `survey` measures the rest.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

@@ -7,8 +7,6 @@ request's cost is the processor time of this process and of its PostgreSQL sessi
 Linux reports precisely enough.
 """
 
-from __future__ import annotations
-
 import json
 import statistics
 import sys

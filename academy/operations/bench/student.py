@@ -4,8 +4,6 @@ timed.
 What goes wrong is noted and never raised: the measurements are about what people see.
 """
 
-from __future__ import annotations
-
 import http.client
 import json
 import random

@@ -3,8 +3,6 @@
 Each phone waits until its socket announces the poll, fetches it, and sends one choice.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

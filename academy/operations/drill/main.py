@@ -7,8 +7,6 @@ again differs from what was shown, if pages or labs are not back within a minute
 a password, a session or the secret of a link.
 """
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import json

@@ -2,8 +2,6 @@
 out; runs beside a running site.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import time

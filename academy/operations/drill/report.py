@@ -1,7 +1,5 @@
 """What a drill found, as data and as text."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass

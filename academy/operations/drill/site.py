@@ -1,7 +1,5 @@
 """The site under drill: `manage.py up` in a directory of its own, seen from outside."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import http.client

@@ -4,8 +4,6 @@ tries again what got no answer.
 What the site said that it has is written down, to be compared with what it really has.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 import time

@@ -1,7 +1,5 @@
 """An action has one form, one set of warnings and one effect, wherever it is offered."""
 
-from __future__ import annotations
-
 from functools import cached_property
 from typing import Any, ClassVar
 

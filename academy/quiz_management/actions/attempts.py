@@ -1,7 +1,5 @@
 """Actions on one attempt, which its page and Live both offer."""
 
-from __future__ import annotations
-
 from functools import cached_property
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Actions on a student's cell in the gradebook."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django import forms

@@ -1,7 +1,5 @@
 """Actions that give one student other dates, more time or more attempts."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from decimal import Decimal
 from typing import Any

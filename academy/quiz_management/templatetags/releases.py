@@ -1,7 +1,5 @@
 """The release of results, on an assessment's page and in the overview of its class."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django import template

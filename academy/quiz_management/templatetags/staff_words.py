@@ -1,7 +1,5 @@
 """A class's quizzes in words for its staff, and on the class's own page."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django import template

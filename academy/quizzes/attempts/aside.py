@@ -1,7 +1,5 @@
 """Keeps what a displaced device sends. `marking.displaced_answers` lets staff accept it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 

@@ -8,8 +8,6 @@ and their branches count. What a replay said while the attempt goes on is for th
 is made from the run as it was when the attempt ended (`seal`).
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ A signal carries no data, because the news is in the database. It may be lost, s
 regular updates. It goes into one Redis stream, which every web process with such pages follows.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """When each attempt last had a page open. It is only displayed, so Redis keeps it, for a day."""
 
-from __future__ import annotations
-
 import uuid
 from collections import defaultdict
 from collections.abc import Iterable

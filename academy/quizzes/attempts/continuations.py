@@ -1,7 +1,5 @@
 """An attempt and those that continue it are versions of one paper, of which at most one counts."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from uuid import UUID
 

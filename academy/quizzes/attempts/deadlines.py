@@ -6,8 +6,6 @@ with the number of quizzes whose time is up and not with the number of students.
 cannot be ended keeps no other.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 import uuid

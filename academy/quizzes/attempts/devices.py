@@ -2,8 +2,6 @@
 leaves alone. The site stores only the cookie's hash, and nothing else about the browser.
 """
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 from collections.abc import Iterator, Mapping

@@ -5,8 +5,6 @@ they may have arrived in time. Ending does not mark the attempt. It enqueues the
 the same transaction.
 """
 
-from __future__ import annotations
-
 import secrets
 import uuid
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence

@@ -4,8 +4,6 @@ The answer in the logs names the file and its hash. Both change under the attemp
 file that is kept is always the one that the final answer names.
 """
 
-from __future__ import annotations
-
 import hashlib
 import uuid
 from typing import Any

@@ -10,8 +10,6 @@ returns, or until `VANISHED_S` have passed and the others remove its row. If it 
 may have failed requests all along, so on its return it records the rest.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket

@@ -5,8 +5,6 @@ it then waited. Whoever hands in again gets the same receipt. What arrives after
 log, and is graded only if an instructor accepts it (`marking.late_answers`).
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress

@@ -4,8 +4,6 @@ An attempt's row is locked first and nothing else before it, then its items by s
 locks its schedule, shared with all who begin, and then the student's enrolment.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Collection, Iterable
 from typing import Any

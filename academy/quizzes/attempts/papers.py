@@ -12,8 +12,6 @@ and a template's values at random. Papers that are dealt on demand at the same m
 each other, so they can share a variant.
 """
 
-from __future__ import annotations
-
 import json
 import uuid
 from collections import defaultdict

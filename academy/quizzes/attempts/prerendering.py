@@ -5,8 +5,6 @@ little. The results are optional: without them, or after the code has changed, a
 renders the question itself.
 """
 
-from __future__ import annotations
-
 import inspect
 import logging
 from contextlib import suppress

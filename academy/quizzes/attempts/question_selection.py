@@ -4,8 +4,6 @@ what each deals to this student.
 Hashes and no generator: the same seed deals the same attempt in every version of Python.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import wraps
 from typing import Any

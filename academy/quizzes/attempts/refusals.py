@@ -1,7 +1,5 @@
 """Why something is not done with an attempt, in words for whoever asked."""
 
-from __future__ import annotations
-
 from academy.quizzes.models import AttemptItem
 from academy.site.refusals import Refused
 

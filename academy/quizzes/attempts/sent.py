@@ -1,7 +1,5 @@
 """An answer on its way from a page to its attempt."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ The first check of a variant is stored as a graded practice attempt with one que
 and statistics read it like any other. Later checks are only logged, and never change its mark.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from datetime import datetime, timedelta
 from typing import Any

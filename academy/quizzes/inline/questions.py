@@ -9,8 +9,6 @@ page never waits for a simulation, so a prediction without a prepared run reques
 scrolls into view.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

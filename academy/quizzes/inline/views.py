@@ -2,8 +2,6 @@
 reader returns to it in the lesson, or sees it alone if nothing could be stored.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.conf import settings

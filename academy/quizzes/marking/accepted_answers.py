@@ -5,8 +5,6 @@ version of the question, because another version may ask for something else. A s
 all variants with the same key. A number or a choice means something else in another variant.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from typing import TYPE_CHECKING, Any

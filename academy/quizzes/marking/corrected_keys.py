@@ -1,7 +1,5 @@
 """Decides which versions of a question a corrected key may mark, and finds the key of a mark."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from academy.quizzes.models import AttemptItem, GradeEvent, RegradeRun

@@ -1,7 +1,5 @@
 """Answers that a displaced device sent, and an instructor's decision about them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime

@@ -5,8 +5,6 @@ Each holds the attempt's row. A mark by hand is kept in the log of grades; the r
 trail, which is never changed either, with its reason. Nobody decides about an attempt of their own.
 """
 
-from __future__ import annotations
-
 import uuid
 from decimal import Decimal
 from typing import Any

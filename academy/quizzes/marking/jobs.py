@@ -5,8 +5,6 @@ Most attempts are marked in milliseconds, many at a time. A challenge needs a re
 gives the worker back between two replays.
 """
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Sequence
 from typing import Any

@@ -5,8 +5,6 @@ of the question then makes a mark of the verdict. When the verdict is stored, th
 marking of the attempt again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import datetime
 from typing import Any

@@ -4,8 +4,6 @@ The site cannot know what the student would have achieved, so an instructor mark
 Giving or excusing its points automatically would reward those who cause the fault on purpose.
 """
 
-from __future__ import annotations
-
 from academy.quizzes.attempts import challenges
 from academy.quizzes.models import AttemptItem
 from labs.models import LabFault, Run

@@ -5,8 +5,6 @@ one has the late answers, and is handed in at once as of the original moment. De
 ends the wait for a decision, so the answers can still be accepted afterwards.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections import defaultdict
 from collections.abc import Collection

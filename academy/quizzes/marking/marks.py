@@ -6,8 +6,6 @@ worker's mark the first one's. What counts of an item is its newest decision by 
 excused), else by hand on an answer, else the newest regrade, else the automatic mark.
 """
 
-from __future__ import annotations
-
 import logging
 import uuid
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -9,8 +9,6 @@ It is for the student's own eyes, and no grade is made of it. A mark that a clas
 yet is left out, and so is any question of an exam that they are writing.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Before that, a pass on the student's other pages would give the mark away. A res
 with no more than the passing of a date, so a periodic task looks at the attempts that wait.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

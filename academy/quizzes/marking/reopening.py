@@ -6,8 +6,6 @@ The new one is as late as the first was, and `marks.carry_decisions` keeps the m
 The gradebook goes on showing the earlier mark until the new attempt has one.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Any
 

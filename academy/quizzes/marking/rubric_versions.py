@@ -5,8 +5,6 @@ every attempt at its assessment, and a batch for the class's attempts that had b
 Nothing is stored for this, so undoing the regrade restores the earlier rubric.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from academy.quizzes.marking import corrected_keys

@@ -4,8 +4,6 @@ They wait for as long as it takes. Meanwhile the mark for the answers in time co
 "Needs you", releasing and finalising all ask here.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from academy.classes.models import SchoolClass

@@ -5,8 +5,6 @@ refuses) and by the database (a trigger). Everything else about an attempt's mar
 them. The folders `attempts` and `marking` write them.
 """
 
-from __future__ import annotations
-
 import uuid
 from datetime import datetime, timedelta
 from functools import cached_property

@@ -1,7 +1,5 @@
 """When students could first see the solutions of an assessment."""
 
-from __future__ import annotations
-
 from django.conf import settings
 from django.db import models
 

@@ -1,7 +1,5 @@
 """Notices and corrected wordings for a class that is taking a quiz."""
 
-from __future__ import annotations
-
 from django.conf import settings
 from django.db import models
 

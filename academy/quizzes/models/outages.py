@@ -1,7 +1,5 @@
 """When the site, or one of its hosts, could store no answer. `attempts.heartbeat` writes it all."""
 
-from __future__ import annotations
-
 from django.db import models
 
 

@@ -4,8 +4,6 @@ They name no person and can be deleted at any time. Their keys have no constrain
 so a paper never blocks an edit or a deletion, and `preparation.paper_stock` removes what is left.
 """
 
-from __future__ import annotations
-
 import uuid
 
 from django.db import models

@@ -2,8 +2,6 @@
 They change only through `academy.quizzes.regrades.requests`.
 """
 
-from __future__ import annotations
-
 import math
 from decimal import Decimal
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The log of an exam's room: entries, refusals and decisions about late answers."""
 
-from __future__ import annotations
-
 from django.conf import settings
 from django.db import models
 

@@ -1,7 +1,5 @@
 """Homework and exams: their dates and rules, and what differs for one student."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import Any
 

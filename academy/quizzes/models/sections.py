@@ -1,7 +1,5 @@
 """When one section of a class takes a quiz."""
 
-from __future__ import annotations
-
 from django.db import models
 
 from academy.quizzes.models.schedules import QuizSchedule

@@ -1,7 +1,5 @@
 """Finds a student's homework and exams on a quiz or task, for the page on which they work."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse

@@ -2,8 +2,6 @@
 nobody else's.
 """
 
-from __future__ import annotations
-
 import re
 import uuid
 from collections.abc import Callable, Mapping

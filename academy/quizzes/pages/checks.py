@@ -5,8 +5,6 @@ The earlier variants are kept with their revision numbers. An answer from a tab 
 is checked against it, but never stored.
 """
 
-from __future__ import annotations
-
 import uuid
 from typing import Any
 

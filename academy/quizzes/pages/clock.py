@@ -2,8 +2,6 @@
 up. Open pages get each change from `clock_socket`, and poll while that is silent.
 """
 
-from __future__ import annotations
-
 import uuid
 from datetime import datetime, timedelta
 from typing import Any

@@ -10,8 +10,6 @@ The frames are `welcome`, and then `changed` with {left_ms, ends, notices}. Unle
 writing the attempt in this session and on this device, the socket sends no data and closes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import json

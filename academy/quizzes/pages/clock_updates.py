@@ -1,7 +1,5 @@
 """The clocks and notices of many open pages, from a fixed number of queries for each quiz."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime

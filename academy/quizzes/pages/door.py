@@ -1,7 +1,5 @@
 """The student's way into an exam in a room."""
 
-from __future__ import annotations
-
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db.models import QuerySet

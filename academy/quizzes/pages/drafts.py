@@ -15,8 +15,6 @@ as "1.5 s". An unreadable answer is a null draft with `typed`, so types and stat
 and an earlier draft never counts in its place.
 """
 
-from __future__ import annotations
-
 import re
 import uuid
 from collections.abc import Collection, Mapping

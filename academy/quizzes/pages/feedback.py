@@ -4,8 +4,6 @@ A wrong answer is told its mistakes. The hint follows after a second one, or on 
 shown only to a student who is right, or who has asked for the solution.
 """
 
-from __future__ import annotations
-
 from dataclasses import asdict, replace
 from decimal import Decimal
 

@@ -1,7 +1,5 @@
 """Uploading the file that answers a question, and downloading it."""
 
-from __future__ import annotations
-
 import uuid
 from pathlib import PurePosixPath
 

@@ -1,7 +1,5 @@
 """Labs inside attempts: playing a challenge, and choosing the run that counts."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Sequence
 from hashlib import blake2b

@@ -4,8 +4,6 @@ Scripts get 401 and keep the answers in the browser. The form of a page without 
 the visitor's new session, and is saved when the owner of the attempt has logged in.
 """
 
-from __future__ import annotations
-
 import uuid
 
 from django.contrib import messages

@@ -1,7 +1,5 @@
 """Who may fetch the pictures and attachments of questions: whoever a page would show them to."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import Any
 

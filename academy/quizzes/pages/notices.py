@@ -4,8 +4,6 @@ Nothing is copied into attempts, so a notice also reaches those that begin later
 has ended keeps the notices that stood at its end, which are the ones its student worked with.
 """
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Collection

@@ -1,7 +1,5 @@
 """An attempt's questions as templates show them: asked, or looked back at with what is released."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import ROUND_HALF_UP, Decimal

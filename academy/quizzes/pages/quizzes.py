@@ -1,7 +1,5 @@
 """Quizzes for students: what there is, and beginning one."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.conf import settings

@@ -1,7 +1,5 @@
 """Plays the run that a prediction asked about, below the question and its outcome."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Mapping
 from typing import Any

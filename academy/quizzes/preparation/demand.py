@@ -1,7 +1,5 @@
 """How a web request asks for runs and waits for them (`lessons.questions.workers`)."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Keeps one paper ready for each student who can soon begin an exam or a timed quiz."""
 
-from __future__ import annotations
-
 import time
 from datetime import timedelta
 

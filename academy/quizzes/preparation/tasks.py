@@ -2,8 +2,6 @@
 it occupies at most one worker process, and lets other jobs go first after each turn.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from importlib import import_module

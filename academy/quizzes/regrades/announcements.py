@@ -3,8 +3,6 @@
 The notice leaves out the rule's reason, which may give the answer away.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from academy.quizzes.models import Attempt, QuizSchedule, RegradeRun, State

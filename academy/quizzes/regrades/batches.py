@@ -4,8 +4,6 @@ Their marks are in the log, and `rules` keeps them in force. What is left to do 
 one that an upgrade interrupted, and to take one back. Both go on where the last call stopped.
 """
 
-from __future__ import annotations
-
 import time
 import uuid
 from collections.abc import Callable

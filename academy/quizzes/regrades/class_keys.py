@@ -4,8 +4,6 @@ The corrected key is a version of the question that is never published or asked,
 marks by it. The form has the fields of the author's form that students do not see.
 """
 
-from __future__ import annotations
-
 import copy
 import hashlib
 from collections.abc import Iterator

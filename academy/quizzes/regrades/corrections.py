@@ -3,8 +3,6 @@
 `rules.compute_mark` marks one answer. This module follows the same rules without an answer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal

@@ -4,8 +4,6 @@ A delta keeps what each key gave for the answer, so a replay or a judge runs onc
 outside the attempt's lock.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import Any

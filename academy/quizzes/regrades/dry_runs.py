@@ -1,7 +1,5 @@
 """Computes the deltas of a rule that is not applied yet, from where the last call stopped."""
 
-from __future__ import annotations
-
 import time
 
 from django.db import IntegrityError

@@ -4,8 +4,6 @@ Passing is half of an attempt's points, before a share is taken off for being la
 good does not depend on its date.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal

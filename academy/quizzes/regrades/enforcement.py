@@ -8,8 +8,6 @@ A mark by hand outranks a regrade, so a regrade of an essay writes a decision in
 `override`, `manual` for converted rubric scores, or `cleared` if a criterion has no score.
 """
 
-from __future__ import annotations
-
 import copy
 import uuid
 from collections.abc import Iterator, Mapping, Sequence

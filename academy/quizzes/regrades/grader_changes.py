@@ -1,7 +1,5 @@
 """Which marks a newer grader may change, so that a regrade is offered only where it would help."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from decimal import Decimal

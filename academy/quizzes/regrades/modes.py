@@ -27,8 +27,6 @@ A challenge that was handed in blank though its student had played is judged by 
 were then (`unchosen`).
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace

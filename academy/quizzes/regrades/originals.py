@@ -1,7 +1,5 @@
 """Writes a class's corrected key into the original question, in the bank or in its lesson."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

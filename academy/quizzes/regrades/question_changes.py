@@ -1,7 +1,5 @@
 """What differs between two versions of a question, as far as it decides about marks, in words."""
 
-from __future__ import annotations
-
 import difflib
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Finds who drew a question, whom its rules cannot reach, and whom an earlier batch missed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple

@@ -7,8 +7,6 @@ played (`modes.unchosen`). What differs means that the lab, the engine or the ju
 changed without its version saying so, or that somebody has been at the database.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field

@@ -11,8 +11,6 @@ still being taken back is `reverted` with deltas that are `applied`. What is dec
 question's regrades in a class is decided holding all of their rows.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 import time

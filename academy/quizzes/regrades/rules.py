@@ -9,8 +9,6 @@ before. Marking, the dry run and undo all call it, so they cannot disagree. Noth
 - A batch takes its turn only for the answers that it reached, with the mark that it gave them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal

@@ -4,8 +4,6 @@ Checking one takes milliseconds and a class can have thousands, so each item rem
 A page checks a few itself and leaves the rest to a job.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 from django.db.models import QuerySet

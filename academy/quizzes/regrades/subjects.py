@@ -1,7 +1,5 @@
 """Reads from a request which question a page of regrades is about, and in which assessment."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

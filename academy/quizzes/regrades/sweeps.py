@@ -1,7 +1,5 @@
 """Settles the attempts that were handed in before a rule was applied or undone."""
 
-from __future__ import annotations
-
 import time
 import uuid
 from collections.abc import Sequence

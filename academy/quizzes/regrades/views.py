@@ -2,8 +2,6 @@
 applying it and taking it back.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

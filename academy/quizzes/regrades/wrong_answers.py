@@ -1,7 +1,5 @@
 """A class's wrong and unreadable answers to one question, grouped by what they say."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass

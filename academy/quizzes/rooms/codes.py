@@ -4,8 +4,6 @@ Students for whom the exam opens at the same moment are one sitting, and each si
 code. So a make-up, a section with its own dates and next term's copy never share one.
 """
 
-from __future__ import annotations
-
 from copy import copy
 from datetime import datetime, timedelta
 

@@ -4,8 +4,6 @@ It needs the code and an allowed address, or else an admission by the staff, whi
 address is checked only here, because a laptop may change it at any time afterwards.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.db import transaction

@@ -1,7 +1,5 @@
 """The networks from which an exam in a room may be begun."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from ipaddress import ip_address, ip_network
 from typing import Any

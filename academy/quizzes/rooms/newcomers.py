@@ -2,8 +2,6 @@
 they are in the room. It matches them with nobody on the roster.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import Any
 

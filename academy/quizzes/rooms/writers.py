@@ -1,7 +1,5 @@
 """Who is writing in a room at this moment. The deadline alone ends it, so it needs no worker."""
 
-from __future__ import annotations
-
 from typing import Any, TypedDict
 
 from django.db.models import Q, QuerySet

@@ -3,8 +3,6 @@
 The student gets the dates that they had as an override, which an instructor can lift.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """The curve of an assessment. It lifts each attempt's percentage, before any late penalty."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from decimal import Decimal
 

@@ -9,8 +9,6 @@ key, and unless it is on paper, only a reopened attempt is reported. Homework is
 such moment.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from datetime import datetime
 from typing import Any, NamedTuple

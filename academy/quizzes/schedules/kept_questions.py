@@ -6,8 +6,6 @@ from the bank also stays if a change would give later students another maximum, 
 key that they can memorise. Homework follows every edit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ A schedule has steps such as "up to 1 day late: 90 %, up to 3 days late: 50 %". 
 after the last step keeps nothing. A schedule without steps has no penalty.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal

@@ -5,8 +5,6 @@ also hold after a regrade. An exam from the bank has them in its quiz. Classes s
 lesson, so there the schedule has a layout: `[key of a slot, its points or ""]`, in order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 

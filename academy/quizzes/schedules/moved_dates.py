@@ -1,7 +1,5 @@
 """Moves dates on the class's clock, and the dates of sections along with those of their class."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
 from itertools import combinations

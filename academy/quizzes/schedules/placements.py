@@ -2,8 +2,6 @@
 accommodation. `policy` lays a student's override for the one quiz over the result.
 """
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Collection
 from dataclasses import dataclass

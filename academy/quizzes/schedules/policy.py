@@ -6,8 +6,6 @@ step, so that extra time given during an attempt counts from the next request on
 reads can `use_snapshot`, in which the clock and a student's rules in a class are read once.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Collection, Mapping
 from copy import copy

@@ -3,8 +3,6 @@
 An author who is not on the staff of a class learns its dates and numbers, but no names.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The steps that lead from one design to another, also where two authors drew them."""
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from labs.catalog.studio.design import Change, Design, changed

@@ -1,7 +1,5 @@
 """The one design that a student has for each chapter, and what they wrote about it."""
 
-from __future__ import annotations
-
 import unicodedata
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The design document of a student's shop: its requirements, decisions and known risks."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from academy.studio import board

@@ -1,7 +1,5 @@
 """A chapter earns credit only for its gain over the design that we hand out."""
 
-from __future__ import annotations
-
 from academy.quizzes.models import AttemptItem
 from labs.catalog.studio.brief import Brief
 from labs.studio.editions import get_start_percent

@@ -1,7 +1,5 @@
 """What is new in a chapter. The page says so, because a setting shows only on its selection."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 from labs.catalog.studio.brief import Brief, Scenario

@@ -1,7 +1,5 @@
 """The page of a chapter, before it is begun and with the student's design."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Any
 from urllib.parse import quote

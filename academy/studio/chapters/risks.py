@@ -1,7 +1,5 @@
 """The known risks of a student's shop, from its last pass and the chapters that are still ahead."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """One student's shop: the state of each chapter, and the design that a chapter starts from."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any

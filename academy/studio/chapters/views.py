@@ -1,7 +1,5 @@
 """The shop's overview, our design beside the student's, and the design document."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

@@ -1,7 +1,5 @@
 """Dealing a commission, and moving it from its first brief to the changed one."""
 
-from __future__ import annotations
-
 import secrets
 from typing import Any
 

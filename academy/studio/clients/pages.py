@@ -1,7 +1,5 @@
 """The page of a commission, and the card that leads to it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse

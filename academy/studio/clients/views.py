@@ -1,7 +1,5 @@
 """Taking a brief, hearing of its change, and writing the decision down."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from django.contrib import messages

@@ -3,8 +3,6 @@
 It has no `design`, so it stays when the board changes, and never becomes a pass or a mark.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from django.db import transaction

@@ -1,7 +1,5 @@
 """The page of a chapter's limits, and the run in which a design gives way."""
 
-from __future__ import annotations
-
 import uuid
 from collections.abc import Callable
 from functools import wraps

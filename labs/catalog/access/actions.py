@@ -1,7 +1,5 @@
 """Everything that a student can do, and the steps that a lesson can link to."""
 
-from __future__ import annotations
-
 from labs.catalog.access import calls, login_actions, network_actions, request_actions
 from labs.catalog.access.replay import replay
 from labs.catalog.access.shop import ALICE, IDENTITY

@@ -1,7 +1,5 @@
 """Mallory, whose script keeps none of a browser's rules."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.access import calls, signing

@@ -1,7 +1,5 @@
 """Alice, whose browser keeps the web's rules."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

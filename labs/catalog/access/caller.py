@@ -1,7 +1,5 @@
 """What all callers of the API share: logins, timeouts, and judging what came of a call."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar, NamedTuple
 
 import msgspec

@@ -1,7 +1,5 @@
 """The requests that customers and attackers make, as data."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 import msgspec

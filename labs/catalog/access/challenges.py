@@ -1,7 +1,5 @@
 """Five groups of vulnerabilities to close, two break-ins to contain, and one to recover from."""
 
-from __future__ import annotations
-
 from labs.catalog.access import goals, shop
 from labs.engine.actions import ScriptEntry, at
 from labs.engine.goals import Challenge

@@ -5,8 +5,6 @@ request-header, CORS check and CORS-preflight fetch. Header names are in lower c
 the length and bytes of safelisted values, the `Range` header and the preflight cache are left out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from urllib.parse import urlsplit
 

@@ -1,7 +1,5 @@
 """The database, with its audit log."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.access import messages as m

@@ -1,7 +1,5 @@
 """The way out: the forward proxy in the DMZ, and the websites beyond it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.access import messages as m

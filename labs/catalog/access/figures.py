@@ -1,7 +1,5 @@
 """The shop's figures, one for each kind of attack."""
 
-from __future__ import annotations
-
 from labs.catalog.access import shop
 from labs.catalog.access.browser import VISIT_US
 from labs.catalog.access.calls import INJECTION

@@ -1,7 +1,5 @@
 """The shop's forms, whose schemas the gateway and the order service can both check."""
 
-from __future__ import annotations
-
 from labs.catalog.access.messages import Request
 from labs.catalog.access.shop import DELIVERY, PRICE, ROLE, SALE
 

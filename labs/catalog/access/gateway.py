@@ -1,7 +1,5 @@
 """The API gateway in the DMZ: it authenticates callers, and can check their requests too."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """When a challenge is met. Every goal also needs legitimate traffic to be served."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

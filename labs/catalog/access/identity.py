@@ -4,8 +4,6 @@ its client.
 Source: RFC 6749, section 4.1, and RFC 7636, section 4. Passwords and the consent page are left out.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.access import messages as m

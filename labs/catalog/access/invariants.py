@@ -1,7 +1,5 @@
 """What the shop guarantees, judged by what attackers hold and what the database says."""
 
-from __future__ import annotations
-
 from labs.catalog.access import shop
 from labs.catalog.access.shop import ALICE, IDENTITY, MALLORY, S
 from labs.engine.checkers import Invariant, Violation

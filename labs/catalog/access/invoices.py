@@ -4,8 +4,6 @@ The exploit is only a marker in a request. Once inside, the intruder tries every
 table in each round, and uploads what she gets or else prints a little of it on her own invoice.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.access import calls, signing

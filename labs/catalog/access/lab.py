@@ -1,7 +1,5 @@
 """Attacks on a simulated shop, and the checks that stop them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

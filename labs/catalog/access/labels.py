@@ -1,7 +1,5 @@
 """How messages, notes and nodes are drawn and said, and what two runs are compared by."""
 
-from __future__ import annotations
-
 from labs.catalog.access import messages as m
 from labs.engine.appearance import style_messages, style_notes, style_roles
 from labs.parts.clients.rounds import ROUND_NOTES

@@ -1,7 +1,5 @@
 """Stealing and revoking a cookie, and stepping through a login at Prints."""
 
-from __future__ import annotations
-
 from labs.catalog.access import messages as m
 from labs.catalog.access import signing
 from labs.catalog.access.caller import Login

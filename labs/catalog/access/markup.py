@@ -3,8 +3,6 @@
 The parser only reports whether the page contains an inline script. No script is ever executed.
 """
 
-from __future__ import annotations
-
 import html
 import re
 from html.parser import HTMLParser

@@ -1,7 +1,5 @@
 """What questions can ask of a run, and the tables from which the answers follow."""
 
-from __future__ import annotations
-
 from labs.catalog.access import mistakes, shop, signing
 from labs.catalog.access.shop import ALICE, MALLORY, S
 from labs.engine.diagrams import Timeline

@@ -1,7 +1,5 @@
 """What the nodes send. A request keeps its random id on every hop."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.access.shop import Order

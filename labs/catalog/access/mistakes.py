@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about stolen logins and CORS."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.engine.events import NoteEvent

@@ -4,8 +4,6 @@ Rules are stateful: one applies to whoever opens the connection, and the respons
 Sets of names are strings with spaces between the names, because a setting is a single value.
 """
 
-from __future__ import annotations
-
 INTERNET = "internet"
 CONNECTIONS = {
     "internet-gateway": "Internet → gateway",

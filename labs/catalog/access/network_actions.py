@@ -1,7 +1,5 @@
 """Network rules and scopes, a break-in, and the response to it."""
 
-from __future__ import annotations
-
 from labs.catalog.access import network, shop
 from labs.catalog.access.request_actions import Args, done
 from labs.catalog.access.shop import GATEWAY, INVOICES, MALLORY

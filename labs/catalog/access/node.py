@@ -1,7 +1,5 @@
 """What all nodes share: network rules, passing requests on, and stepping through a login."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar, NamedTuple
 
 import msgspec

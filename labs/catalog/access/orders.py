@@ -1,7 +1,5 @@
 """The order service, in which most vulnerabilities live. It also serves reviews and pictures."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec.structs import replace

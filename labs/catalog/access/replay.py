@@ -1,7 +1,5 @@
 """The judge's traffic: every attack and every legitimate use, sent through the running shop."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.access import calls

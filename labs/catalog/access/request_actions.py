@@ -1,7 +1,5 @@
 """The requests that a student sends as Mallory, or makes Alice's browser send."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Named starts. The lab's defaults are safe, and each scenario leaves some defences out."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.definition import Scenario

@@ -1,7 +1,5 @@
 """The simulated shop: its nodes, its data, and the defences that can be chosen."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.access import network

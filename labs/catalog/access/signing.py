@@ -4,8 +4,6 @@ The keys protect nothing outside the simulation. A real system would sign tokens
 key, so that the services which verify them cannot also issue them.
 """
 
-from __future__ import annotations
-
 import hmac
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from hashlib import sha256

@@ -4,8 +4,6 @@ It knows `=`, `AND`, `OR`, strings, numbers, placeholders and comments. All that
 choose among the three orders of the simulated shop; no real database ever sees the text.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

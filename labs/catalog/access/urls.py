@@ -3,8 +3,6 @@
 A fetch is a message to another simulated node. Nothing is resolved or requested for real.
 """
 
-from __future__ import annotations
-
 from urllib.parse import urlsplit
 
 PICTURES = {

@@ -1,7 +1,5 @@
 """What students are asked to bring about, from gentle to hard. `goals` says when each is met."""
 
-from __future__ import annotations
-
 from labs.catalog.autoscale.documents import scaler, service
 from labs.catalog.autoscale.goals import (
     CALM_S,

@@ -1,7 +1,5 @@
 """The two documents as a script applies them: all fields, some of them changed."""
 
-from __future__ import annotations
-
 from typing import Any
 
 

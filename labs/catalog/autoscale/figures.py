@@ -1,7 +1,5 @@
 """Replicas in three zones: how they are replaced, scaled and updated."""
 
-from __future__ import annotations
-
 from labs.catalog.autoscale.settings import MINIMUM, PROBES, RATE, REPLICAS, TARGET
 from labs.engine.figures import Figure, Number, button, buttons, choice, click, option, readout
 from labs.engine.subjects import Subject

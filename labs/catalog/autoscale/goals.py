@@ -1,7 +1,5 @@
 """When a challenge is met. Each goal looks at every request, twice a second."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.autoscale.service import PEOPLE, ZONES, controller

@@ -1,7 +1,5 @@
 """What the fleet promises to its users, and to those who pay for it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """The autoscaling lab. `service` has its nodes, `settings` what can be set."""
 
-from __future__ import annotations
-
 from labs.catalog.autoscale.challenges import CHALLENGES
 from labs.catalog.autoscale.documents import scaler, service
 from labs.catalog.autoscale.figures import FIGURES, SUBJECTS

@@ -1,7 +1,5 @@
 """What can be asked of a run, and what is shown for it."""
 
-from __future__ import annotations
-
 from labs.catalog.autoscale import mistakes
 from labs.catalog.autoscale.service import FRONT, controller
 from labs.engine.diagrams import Bars, Timeline

@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about autoscalers and functions."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from math import ceil
 

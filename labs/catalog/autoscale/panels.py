@@ -1,7 +1,5 @@
 """How the lab looks, and what its names are called."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.appearance import style_notes

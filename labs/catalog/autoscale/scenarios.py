@@ -1,7 +1,5 @@
 """Named starts. A replica can serve 50 requests a second, if nothing else is said."""
 
-from __future__ import annotations
-
 from labs.catalog.autoscale.shop import advert, placement, pods, releases
 from labs.engine.actions import at
 from labs.engine.definition import Scenario

@@ -1,7 +1,5 @@
 """The nodes: people, a front, a controller, and places for replicas in three zones."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

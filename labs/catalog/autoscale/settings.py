@@ -1,7 +1,5 @@
 """The lab's settings."""
 
-from __future__ import annotations
-
 from msgspec.structs import asdict
 
 from labs.catalog.autoscale.documents import service

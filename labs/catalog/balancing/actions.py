@@ -2,8 +2,6 @@
 well, so that the comparison stays fair.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from typing import Any

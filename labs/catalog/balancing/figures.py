@@ -1,7 +1,5 @@
 """Three servers behind one balancer, at a load that the eye can follow."""
 
-from __future__ import annotations
-
 from labs.catalog.balancing.settings import ALGORITHM, EJECTION, HEDGE, RATE
 from labs.engine.figures import Control, Figure, Number, button, readout, slider
 from labs.engine.subjects import Subject

@@ -1,7 +1,5 @@
 """What a small run can show, so that the answer to a question can be reasoned out."""
 
-from __future__ import annotations
-
 from labs.catalog.balancing.lanes import balancers
 from labs.engine.diagrams import Bars, Tiles, Timeline
 from labs.engine.events import FaultEvent, MessageEvent

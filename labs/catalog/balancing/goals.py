@@ -1,7 +1,5 @@
 """When a challenge is met. A goal asks for several good windows, of two seconds each, in a row."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.balancing.lanes import METRICS_US, ONE, PEOPLE, RIVALS, balancers

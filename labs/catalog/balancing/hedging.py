@@ -4,8 +4,6 @@ Chance decides much of a tail, so both lanes get the same requests, and a reques
 the same work in both. Only a hedged attempt draws its work anew, because its server is another one.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

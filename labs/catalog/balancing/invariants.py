@@ -1,7 +1,5 @@
 """What users may expect under every rule, and what no rule should let happen."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """The balancing lab: which server gets the next request."""
 
-from __future__ import annotations
-
 from labs.catalog.balancing.actions import ACTIONS, SELECTORS
 from labs.catalog.balancing.challenges import CHALLENGES
 from labs.catalog.balancing.figures import FIGURES, SUBJECTS

@@ -1,7 +1,5 @@
 """The nodes: one lane for each rule that is shown, with a balancer and servers of its own."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What can be asked of a small run, one whose every request is shown."""
 
-from __future__ import annotations
-
 from labs.catalog.balancing import mistakes
 from labs.catalog.balancing.givens import (
     NUMBERS,

@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about a load balancer."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from labs.catalog.balancing.givens import sent

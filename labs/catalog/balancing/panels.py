@@ -1,7 +1,5 @@
 """How the lab looks."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.balancing.hedging import HEDGED, PLAIN

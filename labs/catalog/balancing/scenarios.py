@@ -1,7 +1,5 @@
 """Named starts. Five servers can do 200 requests a second, if nothing else is said."""
 
-from __future__ import annotations
-
 from labs.catalog.balancing.lanes import ALL, DEEP, HEDGING, LAYER_4, RIVALS
 from labs.engine.actions import at
 from labs.engine.definition import Objective, Scenario

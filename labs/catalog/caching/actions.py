@@ -1,7 +1,5 @@
 """Actions besides the faults and the settings: change the workload, and drop what is cached."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What students are asked to bring about, from gentle to hard. `goals` says when each is met."""
 
-from __future__ import annotations
-
 from labs.catalog.caching import goals
 from labs.catalog.caching.settings import ABSENT, CAPACITY, POLICY, REFRESH
 from labs.catalog.caching.switches import JOURNAL, SINGLE_FLIGHT

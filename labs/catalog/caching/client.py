@@ -10,8 +10,6 @@ Orders of a write without a cache that writes: first the database, then the inva
 et al. 2013, section 3.2), or, with that rule off, the other way round.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.caching.config import BACK, DATABASE, INVALIDATE, WRITE_THROUGH

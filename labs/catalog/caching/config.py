@@ -1,7 +1,5 @@
 """How a cache node is configured. It keeps `Settings`, which can change in a run, on its disk."""
 
-from __future__ import annotations
-
 import msgspec
 
 DATABASE = "db"

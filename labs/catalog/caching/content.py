@@ -9,8 +9,6 @@ A crash empties the cache. Only the settings and the journal of dirty entries ar
 served in `node`, and writes in `writing`.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -6,8 +6,6 @@ full is refused. What a client has given up waiting for is served all the same: 
 database.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """One cache node with so few entries that each can be seen to age, leave or get lost."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.catalog.caching.settings import FLUSH, POLICY, TTL, WRITES

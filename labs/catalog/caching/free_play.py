@@ -1,7 +1,5 @@
 """Free play: a shop whose database can serve only a fifth of its shoppers without the cache."""
 
-from __future__ import annotations
-
 from labs.catalog.caching.scenarios import WATCHED
 from labs.catalog.caching.settings import NODES_MAX, RATE, WRITES
 from labs.catalog.caching.shop.shelf import PRODUCTS

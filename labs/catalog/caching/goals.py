@@ -2,8 +2,6 @@
 state.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.caching.cluster import caches, clients, database

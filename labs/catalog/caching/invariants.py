@@ -2,8 +2,6 @@
 clients were told.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """What names in the code are called in a sentence, and what two runs are compared by."""
 
-from __future__ import annotations
-
 from labs.catalog.caching.panels import POLICY_LABELS
 
 LABELS = {

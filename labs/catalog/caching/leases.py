@@ -9,8 +9,6 @@ wait is sent away and asks again; here the cache keeps the question and answers 
 can.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 STEP = 8  # tokens of one node lie so far apart: the rest tells the nodes apart

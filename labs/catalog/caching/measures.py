@@ -5,8 +5,6 @@ Requests that overlap would leave the order of things to microseconds nobody see
 they do give no answer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import pairwise
 

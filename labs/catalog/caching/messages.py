@@ -5,8 +5,6 @@
 the database's queue.
 """
 
-from __future__ import annotations
-
 from labs.engine.node import Message
 
 HIT, STALE, MISS = "hit", "stale", "miss"

@@ -10,8 +10,6 @@ Prevention", VLDB 2015 (XFetch, with beta 1; the logarithm is a table of the dic
 stale-while-revalidate: RFC 5861, section 3.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.caching.config import DATABASE, EARLY, THROUGH, WHILE_REVALIDATE

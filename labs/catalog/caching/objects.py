@@ -5,8 +5,6 @@ A version is the moment of the write that made it, in microseconds, so that the 
 wherever it is compared; 0 is what every object starts with.
 """
 
-from __future__ import annotations
-
 from zlib import crc32
 
 ABSENT = -1  # the version of what does not exist

@@ -1,7 +1,5 @@
 """What the browser draws, as data: messages, notes, roles, panels (docs/extending/panels.md)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.caching import messages as m

@@ -1,7 +1,5 @@
 """A cache keeps an old price, although every writer has deleted the entry."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from itertools import permutations

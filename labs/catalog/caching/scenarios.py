@@ -2,8 +2,6 @@
 if nothing else is said.
 """
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.engine.actions import at

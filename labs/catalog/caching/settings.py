@@ -1,7 +1,5 @@
 """The settings of the caching lab, and how those that are live reach the nodes."""
 
-from __future__ import annotations
-
 from labs.catalog.caching.cluster import clients, configure, notify_shop, on_caches
 from labs.catalog.caching.config import (
     ASIDE,

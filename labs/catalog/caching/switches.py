@@ -5,8 +5,6 @@ Parameters make the exposure quick to see: values live long, so that a stale one
 bound is tight.
 """
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.catalog.caching.config import BACK

@@ -1,7 +1,5 @@
 """Nodes that publish every entry and version, for the small runs of figures."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.caching.client import CacheClient

@@ -8,8 +8,6 @@ be sent twice.
 Source of the names: Jouppi, "Cache Write Policies and Performance", ISCA 1993.
 """
 
-from __future__ import annotations
-
 from msgspec import structs
 
 from labs.catalog.caching.config import DATABASE, WRITE_THROUGH

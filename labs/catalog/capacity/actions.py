@@ -2,8 +2,6 @@
 beforehand what that will bring.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.capacity.service import SERVICE

@@ -1,7 +1,5 @@
 """Services that are so slow that the eye can follow each request through its queues."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from labs.catalog.capacity.service import DATABASE, IMAGE, PAGE, POOL, SERVICE

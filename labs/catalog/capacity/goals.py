@@ -1,7 +1,5 @@
 """When a challenge is met. Each goal judges what was measured of every request."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 import msgspec

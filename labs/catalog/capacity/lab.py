@@ -1,7 +1,5 @@
 """The capacity lab. `service` has its boxes, `settings` what can be set."""
 
-from __future__ import annotations
-
 from labs.catalog.capacity.actions import ACTIONS as OWN_ACTIONS
 from labs.catalog.capacity.challenges import CHALLENGES
 from labs.catalog.capacity.figures import FIGURES, SUBJECTS

@@ -4,8 +4,6 @@ Two questions need a busy run: Little's law, and the box that gives first. Two n
 which every request is shown.
 """
 
-from __future__ import annotations
-
 from labs.catalog.capacity import mistakes
 from labs.catalog.capacity.service import BOXES, SERVICE
 from labs.engine.diagrams import Timeline

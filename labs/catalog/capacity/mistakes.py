@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about load and queues."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from labs.engine.measures import Mistakes, Moment

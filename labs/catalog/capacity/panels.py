@@ -1,7 +1,5 @@
 """What the browser draws besides the panels that all graphs of boxes have."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.capacity.service import IMAGE, KINDS, ORDER, PAGE

@@ -1,7 +1,5 @@
 """Named starts, each with a seed that shows the typical case."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.capacity.shop import sale, tail

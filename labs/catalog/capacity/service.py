@@ -4,8 +4,6 @@ A worker is taken until its request is answered, and so is a connection. An imag
 alone, a page the database as well, and an order the payment too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

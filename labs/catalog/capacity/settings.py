@@ -1,7 +1,5 @@
 """The lab's settings."""
 
-from __future__ import annotations
-
 from labs.catalog.capacity.service import DATABASE, PAYMENT, POOL, SERVICE
 from labs.catalog.capacity.shop import sale, tail
 from labs.engine.actions import at

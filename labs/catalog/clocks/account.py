@@ -5,8 +5,6 @@ Birman, Schiper and Stephenson, "Lightweight Causal and Atomic Group Multicast",
 bookings can still be done in different orders. Only a leader or consensus prevents that.
 """
 
-from __future__ import annotations
-
 from labs.catalog.clocks.messages import Booking, Update
 from labs.catalog.clocks.stamps import SERVERS, covers, incremented
 from labs.catalog.clocks.state import ClockedNode

@@ -1,7 +1,5 @@
 """What a student can ask of the servers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import pairwise
 from typing import Any

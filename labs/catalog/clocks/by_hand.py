@@ -4,8 +4,6 @@ A message belongs to its sender's newest event, as it does in the rest of the la
 changes no clock. Every try begins with Ana's title at A, which is sent to B.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.clocks.messages import UpdateByHand

@@ -1,7 +1,5 @@
 """Things to find and to bring about."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 from labs.catalog.clocks.clock_invariants import server_of

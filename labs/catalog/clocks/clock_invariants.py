@@ -4,8 +4,6 @@ An event has two direct causes at most: the event before it on its server, and t
 message that arrived. A clock that is right about these is right about every chain of them.
 """
 
-from __future__ import annotations
-
 from typing import cast
 
 import msgspec

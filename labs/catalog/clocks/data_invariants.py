@@ -4,8 +4,6 @@ The checkers do not trust version vectors or tags. Every message carries all ver
 clocks of two writes say whether one writer could know the other.
 """
 
-from __future__ import annotations
-
 from itertools import permutations
 
 import msgspec

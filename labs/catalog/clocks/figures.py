@@ -1,7 +1,5 @@
 """Three servers write one title. They repeat no messages, so every event belongs to a write."""
 
-from __future__ import annotations
-
 from labs.catalog.clocks.settings import CLOCK, SKEW
 from labs.engine.figures import Figure, button, readout
 from labs.engine.subjects import Subject

@@ -1,7 +1,5 @@
 """What questions can ask of a run, and the tables from which the answers follow."""
 
-from __future__ import annotations
-
 from labs.catalog.clocks import mistakes
 from labs.catalog.clocks.clock_invariants import server_of
 from labs.catalog.clocks.node import Server

@@ -1,7 +1,5 @@
 """What servers say to each other."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.clocks.stamps import Stamps, Vector

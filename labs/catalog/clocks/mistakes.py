@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about clocks and the order of events."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.catalog.clocks.stamps import SERVERS, Stamps

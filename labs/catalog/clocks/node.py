@@ -4,8 +4,6 @@ It sends each change to both others. After some seconds without a change it send
 which makes up for lost messages.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.clocks.account import Account

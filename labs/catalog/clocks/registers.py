@@ -7,8 +7,6 @@ There are no clients, so a read and the write after it are one step at the serve
 vector takes the place of the context that a client of Dynamo keeps from its read (§4.4).
 """
 
-from __future__ import annotations
-
 from labs.catalog.clocks import versions
 from labs.catalog.clocks.stamps import SERVERS, before, incremented, joined
 from labs.catalog.clocks.state import ClockedNode

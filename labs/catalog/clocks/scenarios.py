@@ -1,7 +1,5 @@
 """Named starts, and the steps that lessons link to."""
 
-from __future__ import annotations
-
 from labs.engine.actions import at
 from labs.engine.definition import Scenario, step
 

@@ -1,7 +1,5 @@
 """The lab's settings. The skew and the kind of timestamps can also change during a run."""
 
-from __future__ import annotations
-
 from labs.catalog.clocks.clock_invariants import server_of
 from labs.catalog.clocks.labels import LABELS
 from labs.catalog.clocks.switches import SWITCHES

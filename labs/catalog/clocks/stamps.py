@@ -9,8 +9,6 @@
   "Logical Physical Clocks and Consistent Snapshots in Globally Distributed Databases", 2014).
 """
 
-from __future__ import annotations
-
 import msgspec
 
 SERVERS = ("A", "B", "C")

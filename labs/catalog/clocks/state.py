@@ -4,8 +4,6 @@ An event is a change, the arrival of a message, or sending everything again. A c
 sending of it are one event. A handler makes one event at most.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -8,8 +8,6 @@ item, the item was removed. This makes the cart a CRDT that needs no list of rem
 and others, "An Optimized Conflict-free Replicated Set", 2012).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 import msgspec

@@ -1,7 +1,5 @@
 """What a student can do: choose settings, connect, manage certificates and keys, and steal data."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from typing import Any

@@ -6,8 +6,6 @@ that key beside it, encrypted with a master key that never leaves the KMS. Rotat
 encrypts the data keys again, and leaves the records as they are.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar, NamedTuple
 
 import msgspec

@@ -3,8 +3,6 @@
 Source: RFC 5280, section 6.1, and RFC 8446, section 4.4.3, reduced to the fields below.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """An interception to carry out and to stop, a leaked key, and a stolen table."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.crypto import certificates as pki

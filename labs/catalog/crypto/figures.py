@@ -1,7 +1,5 @@
 """Key exchange, certificates, password hashes, and encryption at rest."""
 
-from __future__ import annotations
-
 from labs.catalog.crypto import shop
 from labs.engine.figures import Control, Figure, Option, button, buttons, click, option, readout
 from labs.engine.subjects import Subject

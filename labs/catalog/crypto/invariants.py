@@ -1,7 +1,5 @@
 """What cryptography should guarantee, judged by what Mallory knows and what the shop accepts."""
 
-from __future__ import annotations
-
 from labs.catalog.crypto.passwords import BOB_TYPES
 from labs.catalog.crypto.shop import S
 from labs.catalog.crypto.tls import ORDER

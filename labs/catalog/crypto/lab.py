@@ -1,7 +1,5 @@
 """Encryption, certificates and password hashes, with numbers small enough to follow."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

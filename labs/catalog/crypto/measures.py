@@ -1,7 +1,5 @@
 """What questions can ask of a run, and the tables from which the answers follow."""
 
-from __future__ import annotations
-
 from labs.catalog.crypto import mistakes, toys
 from labs.catalog.crypto.passwords import DICTIONARY
 from labs.catalog.crypto.shop import ACCOUNTS, ALICE, CRACKER

@@ -1,7 +1,5 @@
 """What the nodes send. `id` names a connection, and is the nonce of its one message."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.crypto.certificates import Chain

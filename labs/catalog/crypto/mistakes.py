@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about key exchanges and password hashes."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from labs.catalog.crypto import toys

@@ -3,8 +3,6 @@
 Every guess is really hashed. The speeds are toys: the point is that one cost slows both sides.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from hashlib import pbkdf2_hmac
 from typing import Any, NamedTuple

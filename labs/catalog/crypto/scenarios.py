@@ -1,7 +1,5 @@
 """Named starts. The lab's defaults are safe, and each scenario leaves some protection out."""
 
-from __future__ import annotations
-
 from labs.engine.definition import Objective, Scenario
 
 LOGIN_MS_MAX = 500

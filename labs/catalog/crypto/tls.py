@@ -4,8 +4,6 @@ Source: RFC 8446, section 2. A real handshake also encrypts the certificates, de
 direction, and ends with Finished messages.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar, NamedTuple
 
 import msgspec

@@ -4,8 +4,6 @@ Diffie-Hellman uses a prime that is small enough to follow by hand. RSA has 60-b
 padding. The cipher is a SHAKE-256 key stream with an HMAC, and stands in for AES-GCM.
 """
 
-from __future__ import annotations
-
 import hmac
 from functools import lru_cache
 from hashlib import sha256, shake_256

@@ -3,8 +3,6 @@
 A passive server gets no requests, and needs `TAKEOVER_US` before it can replace the active one.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """A quick failover, one without false alarms, and one from a primary that is still alive."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

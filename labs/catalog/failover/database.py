@@ -4,8 +4,6 @@ The primary gives each order the next number and replicates it asynchronously. W
 accepts orders only until its lease ends, so a primary that is cut off stops by itself.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

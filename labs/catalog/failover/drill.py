@@ -5,8 +5,6 @@ after a passed check and a DNS lookup, so that the same settings always give the
 nodes are the lab's ordinary ones, which here also keep the latest result for each fault.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

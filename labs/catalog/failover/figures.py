@@ -1,7 +1,5 @@
 """A primary with its standby, and a pool of servers that break at random."""
 
-from __future__ import annotations
-
 from labs.catalog.failover import settings
 from labs.engine.figures import Control, Figure, Option, button, readout
 from labs.engine.subjects import Subject

@@ -1,7 +1,5 @@
 """What a failover must not do."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.failover import messages as m

@@ -1,7 +1,5 @@
 """Redundancy and failover: what can be set, done and seen."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any

@@ -1,7 +1,5 @@
 """How messages, notes and nodes are drawn and said."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.failover import messages as m

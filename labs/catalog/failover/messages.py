@@ -1,7 +1,5 @@
 """The names of the nodes, and what they say to each other."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from labs.engine.node import Message

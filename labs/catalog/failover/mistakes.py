@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about health checks and downtime."""
 
-from __future__ import annotations
-
 from labs.catalog.failover.messages import SERVERS
 from labs.catalog.failover.monitor import TIMEOUT_US
 from labs.catalog.failover.pool import NEEDED, ROUND_US

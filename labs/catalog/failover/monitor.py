@@ -5,8 +5,6 @@ lasts one interval longer than detection takes. Misses below the threshold there
 primary, and fencing means waiting for that one interval. All clocks agree in this lab.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

@@ -4,8 +4,6 @@ The load needs `NEEDED` servers. The balancer measures availability as an uptime
 is the share of its rounds of health checks in which enough servers answered.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

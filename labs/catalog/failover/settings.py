@@ -1,7 +1,5 @@
 """The lab's settings. Most of them can be changed during a run."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.catalog.failover.invariants import OnePrimary

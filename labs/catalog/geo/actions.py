@@ -1,7 +1,5 @@
 """Losing zones and regions, and placing servers. Users outlive the data centres near them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.geo import messages as m

@@ -1,7 +1,5 @@
 """Fast pages, placements that survive the loss of a region, and a failover without overload."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

@@ -1,7 +1,5 @@
 """Pages, a quorum and a global service, each on a map."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a placement must respect."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from labs.catalog.geo import messages as m

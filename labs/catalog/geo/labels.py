@@ -1,7 +1,5 @@
 """How messages, notes and nodes are drawn and said. Raft's are those of its own lab."""
 
-from __future__ import annotations
-
 from labs.catalog.geo import messages as m
 from labs.catalog.geo.actions import REGIONS
 from labs.catalog.geo.placement import ALL_MACHINES

@@ -1,7 +1,5 @@
 """What the nodes say to each other, apart from Raft. A node's name ends with its region."""
 
-from __future__ import annotations
-
 from labs.engine.node import Message
 from labs.engine.regions import PLACES
 

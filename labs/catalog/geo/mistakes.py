@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about latency between regions."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.catalog.geo.invariants import members

@@ -4,8 +4,6 @@ The queries are sent one after the other. A caller skips a server that failed to
 it with every later page until it is back.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -4,8 +4,6 @@ Every region has idle machines for them. A placement is a row of slots, each of 
 machine or is `FREE`, and it reaches all nodes as the setting `voters`, `edges` or `replicas`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any

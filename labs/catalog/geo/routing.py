@@ -4,8 +4,6 @@ One simulated request stands for `SCALE` real ones. A region's capacity is sprea
 and it rejects what exceeds it. DNS knows how much each group of users asks for.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

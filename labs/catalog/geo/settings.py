@@ -1,7 +1,5 @@
 """The settings of the geo lab."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.catalog.geo.messages import HOME

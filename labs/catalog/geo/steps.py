@@ -1,7 +1,5 @@
 """The workbench's three buttons, and then the placements that the guides offer as links."""
 
-from __future__ import annotations
-
 from labs.catalog.geo import messages as m
 from labs.catalog.geo.actions import placed
 from labs.catalog.geo.placement import EDGE, NOUNS, REPLICA

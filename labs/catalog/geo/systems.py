@@ -1,7 +1,5 @@
 """The nodes of each system."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

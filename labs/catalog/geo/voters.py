@@ -7,8 +7,6 @@ removed voter learns of that when it next asks for votes, and its disk then coun
 Voters answer a page's queries from their own copy, and the leader feeds the read replicas.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

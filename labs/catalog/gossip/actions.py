@@ -1,7 +1,5 @@
 """What a student can do: edit a copy, change the settings of all nodes, and break things."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What students are asked to bring about, from gentle to hard."""
 
-from __future__ import annotations
-
 from labs.catalog.gossip import goals
 from labs.catalog.gossip.steps import script
 from labs.engine.figures import form

@@ -1,7 +1,5 @@
 """The view of all nodes at once, which checkers and goals have and no node has."""
 
-from __future__ import annotations
-
 from typing import Any, cast
 
 from msgspec.structs import replace

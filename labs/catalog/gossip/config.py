@@ -1,7 +1,5 @@
 """The configuration of every node: timeouts, sizes and the enabled rules."""
 
-from __future__ import annotations
-
 import msgspec
 
 S = 1_000_000

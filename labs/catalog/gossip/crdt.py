@@ -6,8 +6,6 @@ Commutative Replicated Data Types", INRIA report 7506, 2011, section 3. The set 
 deleted tags: Bieniusa and others, "An optimized conflict-free replicated set", 2012.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 Counts = tuple[tuple[str, int], ...]  # a number for each node; only that node raises it

@@ -1,7 +1,5 @@
 """A node's state in the words that the cluster and the panels show."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any, NamedTuple

@@ -3,8 +3,6 @@
 A copy always travels whole. So `seen` says exactly which changes have gone into it.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 
 import msgspec

@@ -9,8 +9,6 @@ Source: Demers and others, "Epidemic Algorithms for Replicated Database Maintena
 sections 1.3 (push-pull), 1.4 (rumours; here blind, with a counter) and 1.5 (both together).
 """
 
-from __future__ import annotations
-
 from labs.catalog.gossip.config import ROUND_US
 from labs.catalog.gossip.crdt import has_more
 from labs.catalog.gossip.document import Document, merged

@@ -1,7 +1,5 @@
 """One figure for each protocol: rumours, anti-entropy, membership, and a set that merges."""
 
-from __future__ import annotations
-
 from labs.catalog.gossip.phones_figure import PHONES_FIGURE
 from labs.catalog.gossip.sales_figure import SALES_FIGURE
 from labs.catalog.gossip.settings import FAN_OUT, SUSPICION

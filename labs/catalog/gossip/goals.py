@@ -1,7 +1,5 @@
 """How the challenges are judged. After a failed try, each can be tried again in the same run."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

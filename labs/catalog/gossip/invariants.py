@@ -2,8 +2,6 @@
 without the merge functions that the nodes use.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from typing import Any, ClassVar

@@ -1,7 +1,5 @@
 """Gossip: replicas and membership lists that converge without a leader."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What must become true when the cluster is left alone for long enough."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.gossip import cluster

@@ -11,8 +11,6 @@ a removed member still gets a Ping in each pass and can return with a higher inc
 the lists agree again after a partition.
 """
 
-from __future__ import annotations
-
 from labs.catalog.gossip.config import HELPERS
 from labs.catalog.gossip.messages import ALIVE, DEAD, SUSPECT, Ack, Belief, Ping, PingReq
 from labs.catalog.gossip.state import GossipState, pick

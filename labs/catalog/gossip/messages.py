@@ -1,7 +1,5 @@
 """What nodes say to each other: three messages about data, and three about members."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from labs.catalog.gossip.crdt import Counts

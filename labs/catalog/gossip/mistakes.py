@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about gossip and merged replicas."""
 
-from __future__ import annotations
-
 from labs.catalog.gossip.config import S
 from labs.catalog.gossip.crdt import Tag
 from labs.catalog.gossip.document import GROCERIES, Document

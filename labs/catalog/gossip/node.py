@@ -1,7 +1,5 @@
 """A node takes every edit at once and asks nobody. All nodes are alike: there is no leader."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.gossip import display

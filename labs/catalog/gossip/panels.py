@@ -1,7 +1,5 @@
 """How the lab is drawn, and what its messages, notes and fields are called."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.gossip import messages as m

@@ -4,8 +4,6 @@ They edit and merge as every node does. Each also remembers its owner's edits, s
 what a sync did to them. That verdict compares the edits with the merged list. No merge reads it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """The figure in which the reader edits one list on two phones, under three merge policies."""
 
-from __future__ import annotations
-
 from labs.engine.figures import Control, Figure, Option, readout
 
 POLICY = Control(

@@ -3,8 +3,6 @@
 They gossip as every node does. Only the owner sells, so its count of changes numbers the sales.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.gossip.cluster import configure, nodes

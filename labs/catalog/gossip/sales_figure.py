@@ -1,7 +1,5 @@
 """The figure in which the reader spreads the news of a sale within a budget of messages."""
 
-from __future__ import annotations
-
 from labs.catalog.gossip.switches import ANTI_ENTROPY
 from labs.engine.figures import Figure, readout, slider
 

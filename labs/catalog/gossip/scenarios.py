@@ -1,7 +1,5 @@
 """Named starts. Each shows one protocol and keeps the others quiet."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.gossip.steps import script

@@ -1,7 +1,5 @@
 """The settings of the gossip lab."""
 
-from __future__ import annotations
-
 from labs.catalog.gossip.cluster import configure
 from labs.catalog.gossip.display import DATA
 from labs.catalog.gossip.switches import SWITCHES

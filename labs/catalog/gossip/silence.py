@@ -7,8 +7,6 @@ The protocol is the lab's ordinary one. A drill first repairs the cluster and re
 phases and random numbers, so that the same timeout and pause always give the same result.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.gossip.cluster import configure

@@ -1,7 +1,5 @@
 """The scenario and the figure in which the reader tells a slow node from a dead one."""
 
-from __future__ import annotations
-
 from labs.catalog.gossip.scenarios import MEMBERS
 from labs.catalog.gossip.silence import PAUSE_MS, PAUSES_MS, TIMEOUTS_S
 from labs.engine.definition import Scenario

@@ -2,8 +2,6 @@
 this checker also measures that time, and says it in notes and in a table by fan-out.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.gossip import cluster

@@ -1,7 +1,5 @@
 """What a node keeps. Its copy of the data is on disk; what it believes of others is in memory."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import msgspec

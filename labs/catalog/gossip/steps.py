@@ -1,7 +1,5 @@
 """The acts that lessons link to. Scenarios, switches and challenges are written with them too."""
 
-from __future__ import annotations
-
 from labs.catalog.gossip.config import S
 from labs.engine.actions import ScriptEntry
 from labs.engine.definition import step

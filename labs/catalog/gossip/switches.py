@@ -1,7 +1,5 @@
 """Rules that can be turned off, each with a run that shows what it is for."""
 
-from __future__ import annotations
-
 from labs.catalog.gossip.cluster import configure, node_of
 from labs.catalog.gossip.config import S
 from labs.catalog.gossip.scenarios import HOME, MEMBERS, OFFLINE, SHOP

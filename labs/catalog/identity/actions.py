@@ -1,7 +1,5 @@
 """What a student can do: choose settings, attack as Mallory, and disable Dan's account."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

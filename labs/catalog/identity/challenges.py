@@ -1,7 +1,5 @@
 """A login to phish and to protect, a leaver to lock out, and a role to narrow."""
 
-from __future__ import annotations
-
 from labs.catalog.identity import names
 from labs.catalog.identity.iam import ALLOWED, Cloud
 from labs.catalog.identity.measures import last_session_us

@@ -1,7 +1,5 @@
 """Second factors, single sign-on and its tokens, labels on files, and a role's policy."""
 
-from __future__ import annotations
-
 from labs.catalog.identity import names
 from labs.engine.figures import Figure, button, buttons, click, option, readout
 from labs.engine.subjects import Subject

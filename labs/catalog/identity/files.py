@@ -3,8 +3,6 @@
 The labels follow Bell and LaPadula: nobody reads above their own level, or writes below it.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

@@ -4,8 +4,6 @@ Policies are evaluated as AWS documents for identity-based policies in one accou
 wins, and whatever no statement allows is denied. Resources lack the prefix `arn:aws:s3:::`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from fnmatch import fnmatchcase
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Who must be kept out, judged by what the attackers really got."""
 
-from __future__ import annotations
-
 from labs.catalog.identity.iam import Cloud
 from labs.catalog.identity.names import PROVIDER, THIEF
 from labs.engine.checkers import Invariant, Violation

@@ -1,7 +1,5 @@
 """Who is calling, and what may they do: logins, single sign-on, labels on files, and IAM."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ One-time passwords follow RFC 6238, but a time step lasts 4 s instead of 30. A p
 shop's challenge together with the origin that the browser sees, as in WebAuthn, with a toy RSA key.
 """
 
-from __future__ import annotations
-
 import hmac
 from typing import Any, NamedTuple
 

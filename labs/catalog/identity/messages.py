@@ -1,7 +1,5 @@
 """What the nodes send. An `id` names one attempt, and is higher for a later one."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.engine.node import Message

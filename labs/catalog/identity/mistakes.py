@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about sessions and IAM policies."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.catalog.identity import iam, sso

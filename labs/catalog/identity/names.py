@@ -1,7 +1,5 @@
 """The nodes' names, and the settings that can be chosen. The defaults are the safe ones."""
 
-from __future__ import annotations
-
 from labs.engine.settings import OFF_ON, Setting
 
 S = 1_000_000

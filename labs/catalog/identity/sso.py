@@ -4,8 +4,6 @@ The ID token travels through his browser, and is validated as in OpenID Connect 
 3.1.3.7. The nonce and the authorisation code are left out, and a sender's name is its cookie.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

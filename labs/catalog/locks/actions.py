@@ -1,7 +1,5 @@
 """What a student can do: change rules, freeze a worker, restart or split the lock service."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from typing import Any

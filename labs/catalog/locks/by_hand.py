@@ -4,8 +4,6 @@ The student also chooses which account each worker locks first, and tests that c
 rush has the worst timing: if the orders allow a cycle, the workers of that cycle begin first.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.locks import messages as m

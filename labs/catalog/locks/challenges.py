@@ -1,7 +1,5 @@
 """Four ways to sell the last jacket twice and their repairs, and two ways out of a deadlock."""
 
-from __future__ import annotations
-
 from labs.catalog.locks import goals
 from labs.engine.actions import at
 from labs.engine.goals import Challenge

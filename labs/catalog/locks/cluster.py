@@ -1,7 +1,5 @@
 """The real state of a run, as checkers, goals and actions look at it."""
 
-from __future__ import annotations
-
 from labs.catalog.locks.shop import STORE
 from labs.catalog.locks.store import Store
 from labs.catalog.locks.worker import Worker

@@ -1,7 +1,5 @@
 """Two workers that buy one jacket, or that transfer money between two accounts."""
 
-from __future__ import annotations
-
 from labs.catalog.locks import settings
 from labs.catalog.locks.switches import RULES
 from labs.engine.figures import Control, Figure, Option, button, readout

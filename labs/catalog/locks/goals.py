@@ -1,7 +1,5 @@
 """When a challenge is met. A jacket that is sold twice counts only for the cause that is asked."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

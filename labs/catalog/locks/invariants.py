@@ -1,7 +1,5 @@
 """What the shop guarantees. Safety is judged at the store, not by what workers believe."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.locks import messages as m

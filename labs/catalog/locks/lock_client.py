@@ -9,8 +9,6 @@ Rules:
 - It renews its leases in the background, and believes that it holds them until its job ends.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.locks import messages as m

@@ -15,8 +15,6 @@ Sources: Gray and Cheriton, "Leases" (1989), section 2; Burrows, "The Chubby loc
 sections 2.4 and 2.8.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

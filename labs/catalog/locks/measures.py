@@ -1,7 +1,5 @@
 """What questions can ask of a run, and the tables from which the answers follow."""
 
-from __future__ import annotations
-
 from labs.catalog.locks import messages as m
 from labs.catalog.locks import mistakes
 from labs.catalog.locks.cluster import store_of

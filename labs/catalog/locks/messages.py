@@ -4,8 +4,6 @@ A `serial` names one attempt of a worker at a job, and only grows. A `key` names
 and its lock. `tokens`, `values` and `versions` have one entry for each of `keys`.
 """
 
-from __future__ import annotations
-
 from labs.engine.node import Message
 
 

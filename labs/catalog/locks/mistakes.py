@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about races, leases and deadlocks."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.catalog.locks.cluster import store_of

@@ -1,7 +1,5 @@
 """Workers without a lock overwrite each other's updates, and exactly the given ones are lost."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from functools import cache, partial

@@ -2,8 +2,6 @@
 what it shows.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.actions import at

@@ -1,7 +1,5 @@
 """The lab's settings. The lease can also change during a run."""
 
-from __future__ import annotations
-
 from labs.catalog.locks.shop import WORKERS
 from labs.catalog.locks.switches import SWITCHES
 from labs.engine.settings import Change, Setting

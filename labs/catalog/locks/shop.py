@@ -1,7 +1,5 @@
 """What all nodes know: names, jobs, times, and which rules are on."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.engine.node import Node

@@ -4,8 +4,6 @@ The nodes follow the lab's usual rules. Their histories are in their snapshots, 
 is complete after a reload, and they cover only the time that the timeline shows.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.locks import messages as m

@@ -12,8 +12,6 @@ At the start of each round it puts one jacket on the shelf if that is empty, and
 Source: Kleppmann, "How to do distributed locking" (2016), "Making the lock safe with fencing".
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

@@ -1,7 +1,5 @@
 """The wait-for graph: an edge goes from a worker that waits to the holder of that lock."""
 
-from __future__ import annotations
-
 Edge = tuple[str, str, str]  # who waits, who holds, the key
 
 

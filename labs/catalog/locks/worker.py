@@ -4,8 +4,6 @@ A job with two locks also works between taking the first and the second. A refus
 again from its first lock. A job is only in memory, so it is lost when the worker stops.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.locks import messages as m

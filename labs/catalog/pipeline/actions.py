@@ -1,7 +1,5 @@
 """What a student can do besides the usual faults."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.pipeline.cluster import broker_of, configure, settings_of

@@ -9,8 +9,6 @@ Rules:
 - After its last try an event becomes a dead letter, and later events of its key follow it there.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from typing import Any, NamedTuple

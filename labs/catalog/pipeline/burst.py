@@ -1,7 +1,5 @@
 """A burst of orders, and then a lasting overload. The shop's buffer has a size of its own."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.pipeline.config import BROKER, PEOPLE, SHOP, Settings

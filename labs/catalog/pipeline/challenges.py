@@ -1,7 +1,5 @@
 """What students are asked to bring about in the shop. `goals` judges it."""
 
-from __future__ import annotations
-
 from labs.catalog.pipeline import goals, switches
 from labs.catalog.pipeline.consumer import AFTER_CHARGE, BEFORE_CHARGE
 from labs.catalog.pipeline.settings import CONSUMERS

@@ -1,7 +1,5 @@
 """How actions, checkers and measures reach the nodes of a run."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec.structs import replace

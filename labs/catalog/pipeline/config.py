@@ -1,7 +1,5 @@
 """The settings that all nodes share. Actions can change some of them during a run."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.engine.node import Context, Node

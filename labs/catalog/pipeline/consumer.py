@@ -8,8 +8,6 @@ The moments that matter are too short for a click. So an action can plant a mish
 at that moment of the next order.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """The pipeline, one idea at a time, with so few orders that the eye can follow each."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 

@@ -1,7 +1,5 @@
 """A flash sale sends the same 36 events in every run, so pipelines can be compared by score."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.pipeline.config import BANK, PEOPLE, QUEUE, SHOP, Settings

@@ -1,7 +1,5 @@
 """When each challenge is met."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

@@ -2,8 +2,6 @@
 again, and events without an acknowledgement are delivered again.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import NamedTuple
 

@@ -2,8 +2,6 @@
 trust what a ledger believes it has seen.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import msgspec

@@ -1,7 +1,5 @@
 """The pipeline lab, put together from the modules beside this one."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

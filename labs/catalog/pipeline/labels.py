@@ -1,7 +1,5 @@
 """The words for messages, notes and fields."""
 
-from __future__ import annotations
-
 from labs.catalog.pipeline import messages as m
 from labs.catalog.pipeline.config import PEOPLE, SERVICES
 from labs.catalog.pipeline.settings import CONSUMERS_MAX

@@ -3,8 +3,6 @@
 The consumers of payment share the bank's ledger. Each other service has its own.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """What questions can ask of a run in which the orders have stopped, and what they can show."""
 
-from __future__ import annotations
-
 from labs.catalog.pipeline import mistakes
 from labs.catalog.pipeline.broker import Broker
 from labs.catalog.pipeline.cluster import broker_of, settings_of, under_way

@@ -2,8 +2,6 @@
 request, which every message and every log line of an event repeats.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.engine.node import Message

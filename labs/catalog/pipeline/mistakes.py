@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about orders in a broker."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Sequence
 

@@ -1,7 +1,5 @@
 """How the shop is drawn."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.pipeline.labels import NAMES

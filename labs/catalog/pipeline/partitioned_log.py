@@ -9,8 +9,6 @@ Sources: Kreps, Narkhede and Rao, "Kafka: a Distributed Messaging System for Log
 Kafka's consumer setting `auto.commit.interval.ms`, whose default is five seconds.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Any
 

@@ -2,8 +2,6 @@
 regular customer orders once, in a random order.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """Orders are charged twice or never, depending on when consumers acknowledge and crash."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple

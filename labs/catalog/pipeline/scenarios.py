@@ -1,7 +1,5 @@
 """Named starts, and the acts that lessons can link to."""
 
-from __future__ import annotations
-
 from labs.catalog.pipeline import flash_sale
 from labs.catalog.pipeline.config import CALLS, QUEUE
 from labs.catalog.pipeline.consumer import AFTER_CHARGE, BEFORE_CHARGE

@@ -1,7 +1,5 @@
 """The settings of the pipeline lab, and how those that are live reach the nodes."""
 
-from __future__ import annotations
-
 from labs.catalog.pipeline import burst, flash_sale
 from labs.catalog.pipeline.cluster import configure
 from labs.catalog.pipeline.config import CALLS, LOG, QUEUE, SERVICES

@@ -4,8 +4,6 @@
 broker has it. `CallingShop` calls one service after the other, and answers when all are done.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

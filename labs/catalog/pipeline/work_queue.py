@@ -2,8 +2,6 @@
 forgets an event when it is acknowledged.
 """
 
-from __future__ import annotations
-
 from labs.catalog.pipeline.broker import Broker, Reader, Strip
 from labs.catalog.pipeline.messages import Event
 

@@ -5,8 +5,6 @@ them and returns the fields that the query names. The gRPC service has a method 
 Only bodies are counted, and the connection is already open.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

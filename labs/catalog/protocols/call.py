@@ -5,8 +5,6 @@ was spoken, and plays silence if it does not have the frame by then. The frames 
 TCP's congestion window never holds them back, and the handshake is left out.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

@@ -1,7 +1,5 @@
 """Three challenges, and the goals that recognise them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """From packets up to the bytes of a message."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.protocols import settings

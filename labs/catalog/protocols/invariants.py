@@ -1,7 +1,5 @@
 """What the protocols guarantee."""
 
-from __future__ import annotations
-
 from labs.catalog.protocols.call import FRAME_US, Listener
 from labs.catalog.protocols.page import Browser
 from labs.catalog.protocols.schema import PRICE_CENTS

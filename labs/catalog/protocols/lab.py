@@ -1,7 +1,5 @@
 """Network protocols: six topics between two machines, and a race of three such pairs."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any

@@ -1,7 +1,5 @@
 """How messages, notes and nodes are drawn and described."""
 
-from __future__ import annotations
-
 from labs.catalog.protocols import messages as m
 from labs.catalog.protocols.settings import SETTINGS
 from labs.engine.appearance import style_messages, style_notes

@@ -1,7 +1,5 @@
 """A browser that loads the same page again and again, and starts over when a setting changes."""
 
-from __future__ import annotations
-
 from labs.engine.node import Context
 from labs.engine.tunable import Tunable
 

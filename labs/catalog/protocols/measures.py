@@ -1,7 +1,5 @@
 """What questions can ask about a page load."""
 
-from __future__ import annotations
-
 from labs.catalog.protocols import messages as m
 from labs.catalog.protocols import mistakes
 from labs.catalog.protocols.settings import HTTP

@@ -4,8 +4,6 @@
 counts round trips: an answer repeats the number of what it answers, and the browser adds one.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.engine.node import Message

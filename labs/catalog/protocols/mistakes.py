@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about a page load."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import ceil
 

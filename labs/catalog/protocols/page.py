@@ -5,8 +5,6 @@ and QUIC needs one for both (RFC 9001). HTTP/1.1 has one request at a time on a 
 the later versions send all of them at once and interleave the responses.
 """
 
-from __future__ import annotations
-
 from itertools import product
 from typing import Any, NamedTuple
 

@@ -8,8 +8,6 @@ A loss that no later packet reveals is repaired by a tail loss probe, as in RFC 
 RFC 9002 for QUIC. Here both send it two round trips after their last packet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ A reader of JSON finds a field by its name, and a reader of Protocol Buffers by 
 ignore a field that they do not know, and give a missing field its default value.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """The settings of each topic."""
 
-from __future__ import annotations
-
 from labs.engine.settings import OFF_ON, Change, Setting
 
 ROUND_TRIP = Setting("rtt_ms", "Round-trip time", 100, 20, 800, "ms")

@@ -8,8 +8,6 @@ Every packet is acknowledged at once, and the retransmission timeout starts at R
 of one second instead of being estimated.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 PACKET_BYTES = 1460

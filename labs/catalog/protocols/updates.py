@@ -5,8 +5,6 @@ header Last-Event-ID does, so no sale is skipped. Now and then the user clicks o
 takes a request of its own unless there is a WebSocket.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

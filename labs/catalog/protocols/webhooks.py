@@ -5,8 +5,6 @@ tell a lost request from a lost response, so delivery is at least once. A poll n
 that the shop has handled, so it needs neither retries nor a list of IDs.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

@@ -4,8 +4,6 @@ A field is a tag, which holds its number and wire type, followed by a varint or 
 many bytes. As in proto3, a field that has its default value is not sent.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from typing import Any

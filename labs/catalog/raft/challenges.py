@@ -2,8 +2,6 @@
 the nodes.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.raft.node import RaftNode

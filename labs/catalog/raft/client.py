@@ -2,8 +2,6 @@
 and asks again with the same serial (§8).
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.raft.messages import ClientReply, ClientRequest

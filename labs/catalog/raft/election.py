@@ -14,8 +14,6 @@ check-quorum, a leader steps down when a majority no longer answers it. The elec
 step down to follower are in `state`, because replication needs them too.
 """
 
-from __future__ import annotations
-
 from labs.catalog.raft.membership import Membership
 from labs.catalog.raft.messages import (
     Entry,

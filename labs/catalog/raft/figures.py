@@ -1,7 +1,5 @@
 """Raft, one rule at a time: elections on a circle of servers, and replication on their logs."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

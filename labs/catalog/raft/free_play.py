@@ -1,7 +1,5 @@
 """Free play: the bank on ordinary Raft servers, with spares and three customers."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from typing import Any, NamedTuple
 

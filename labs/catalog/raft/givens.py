@@ -2,8 +2,6 @@
 leader has heard of what.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 
 from labs.catalog.raft.actions import leader

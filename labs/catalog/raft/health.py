@@ -2,8 +2,6 @@
 with these settings and links.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.catalog.raft.invariants import raft

@@ -2,8 +2,6 @@
 newest terms and indices are remembered.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The Raft lab: its cluster, its scenarios, and how it is drawn."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any

@@ -6,8 +6,6 @@ cluster owes a result, and starts again from zero once it has delivered or is no
 Deadlines are counted in election timeouts, so they scale with the lab's parameters.
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

@@ -1,7 +1,5 @@
 """What can be asked of a Raft run. What a question shows for it is in `givens`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import permutations
 

@@ -8,8 +8,6 @@ of its own term (the correction of 2015). A leader that is no longer a member st
 is committed (§4.2.2).
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from labs.catalog.raft.messages import Entry, TimeoutNow

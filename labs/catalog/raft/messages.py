@@ -1,7 +1,5 @@
 """What Raft servers and clients say to each other, and what they keep. Names are the paper's."""
 
-from __future__ import annotations
-
 import msgspec
 
 

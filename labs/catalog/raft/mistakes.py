@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about a Raft cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 
 from labs.catalog.raft.messages import AppendEntriesReply, Entry

@@ -15,8 +15,6 @@ Sources: Diego Ongaro and John Ousterhout, "In Search of an Understandable Conse
 Practice", dissertation, 2014 (named as such).
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.raft.election import Election

@@ -13,8 +13,6 @@ Every broadcast has a `round`, and replies repeat it. That tells the leader when
 heard it, which reads, leases and check-quorum rely on.
 """
 
-from __future__ import annotations
-
 from labs.catalog.raft.messages import (
     AppendEntries,
     AppendEntriesReply,

@@ -2,8 +2,6 @@
 index, or under a lease.
 """
 
-from __future__ import annotations
-
 from labs.catalog.raft.messages import ClientReply, ClientRequest, Entry
 from labs.catalog.raft.replication import Replication
 from labs.catalog.raft.state import LEADER, Read

@@ -1,7 +1,5 @@
 """The settings of a Raft cluster. The rules that can be turned off are in `switches`."""
 
-from __future__ import annotations
-
 from labs.catalog.raft.switches import SWITCHES
 from labs.engine.settings import Setting
 

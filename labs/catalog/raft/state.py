@@ -5,8 +5,6 @@ Indices count from 1 over the whole history; `disk.log` holds those after
 `disk.snapshot.last_included_index` (§7).
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.raft.messages import Entry, RaftConfig, Snapshot

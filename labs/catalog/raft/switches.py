@@ -5,8 +5,6 @@ Parameters differ from the default only where that makes the exposure quick to s
 each script both ways.
 """
 
-from __future__ import annotations
-
 from labs.engine.actions import at
 from labs.engine.settings import Counterexample, Setting, Shared
 

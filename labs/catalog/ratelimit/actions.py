@@ -1,7 +1,5 @@
 """What a student can do besides the faults: send more requests, and change the rules."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.ratelimit.clients import CLIENTS, GREEDY

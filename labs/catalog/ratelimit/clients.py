@@ -7,8 +7,6 @@ tell them apart.
   the same networks.
 """
 
-from __future__ import annotations
-
 from labs.engine.node import Context
 from labs.engine.workload import Popularity
 from labs.parts.clients.users import Users, UsersConfig

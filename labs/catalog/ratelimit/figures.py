@@ -1,7 +1,5 @@
 """One gateway at a load that the eye can follow: its bucket, its window, and whom it counts."""
 
-from __future__ import annotations
-
 from labs.catalog.ratelimit.clients import FLOOD, GOOD, GREEDY
 from labs.catalog.ratelimit.settings import FLOOD_RATE, GOOD_RATE, GREEDY_RATE
 from labs.engine.figures import Control, Figure, Number, button

@@ -1,7 +1,5 @@
 """When a challenge is met. The goals judge what was measured of every request."""
 
-from __future__ import annotations
-
 from labs.catalog.ratelimit.clients import FLOOD, GOOD, GREEDY, KINDS
 from labs.engine.goals import Window, WindowGoal
 from labs.engine.process import DOWN

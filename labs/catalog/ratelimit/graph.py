@@ -1,7 +1,5 @@
 """The clients, the gateways, the counter that they share, and the service behind them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a rate limit promises: to the service behind it, and to those who keep to the limit."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

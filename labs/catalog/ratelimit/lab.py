@@ -1,7 +1,5 @@
 """The rate limit lab. What can be set is in `settings`, what can be done in `actions`."""
 
-from __future__ import annotations
-
 from labs.catalog.ratelimit.actions import ACTIONS
 from labs.catalog.ratelimit.challenges import CHALLENGES
 from labs.catalog.ratelimit.clients import GOOD, KINDS

@@ -1,7 +1,5 @@
 """What can be asked of a small run, one whose every request is shown, and what is shown for it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from copy import deepcopy
 

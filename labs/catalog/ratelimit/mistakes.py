@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about a rate limit."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.engine.measures import Mistakes, seconds

@@ -1,7 +1,5 @@
 """What the browser draws."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.ratelimit.clients import CLIENTS, FLOOD, GOOD, GREEDY, KINDS

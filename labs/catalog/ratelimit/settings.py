@@ -1,7 +1,5 @@
 """The lab's settings."""
 
-from __future__ import annotations
-
 from labs.catalog.ratelimit.clients import FLOOD, GOOD, GREEDY
 from labs.catalog.ratelimit.graph import CLOSED, OPEN
 from labs.engine.settings import Change, Counterexample, Setting, Shared

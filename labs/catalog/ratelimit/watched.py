@@ -1,7 +1,5 @@
 """A gateway that publishes its buckets after every request, for runs that show every request."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.engine.node import Context

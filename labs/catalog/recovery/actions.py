@@ -1,7 +1,5 @@
 """Disasters, and what an operator does before and after one."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any
 

@@ -4,8 +4,6 @@ An hour of the shop lasts 0.6 s of the run. Minute 0 is midnight before a Sunday
 by how many orders it has and up to which minute it is complete.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Undo a mistake, find a corrupt backup in time, and buy no more standby than the targets need."""
 
-from __future__ import annotations
-
 from labs.catalog.recovery.actions import active, store_of
 from labs.catalog.recovery.backups import FULL
 from labs.catalog.recovery.database import UNTIL_THE_TARGET

@@ -6,8 +6,6 @@ the archived log, which also contains the statement that dropped the table. As i
 recovery target is reached only at a statement that comes after it, and otherwise the restore fails.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """The shop, its backups, and what each kind of disaster costs."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.recovery.actions import SOURCES

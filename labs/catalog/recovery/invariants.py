@@ -1,7 +1,5 @@
 """The two objectives of disaster recovery. An objective of 0 is not checked."""
 
-from __future__ import annotations
-
 from labs.catalog.recovery import backups as b
 from labs.catalog.recovery.actions import active
 from labs.engine.checkers import Invariant, Violation

@@ -1,7 +1,5 @@
 """Backups and disaster recovery: what can be set, done and seen."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

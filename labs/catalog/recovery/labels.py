@@ -1,7 +1,5 @@
 """How messages, notes and nodes are drawn and said."""
 
-from __future__ import annotations
-
 from labs.catalog.recovery import messages as m
 from labs.engine.appearance import style_messages, style_notes, style_roles
 

@@ -1,7 +1,5 @@
 """What questions can ask of a run, and the table from which the answers follow."""
 
-from __future__ import annotations
-
 from labs.catalog.recovery import backups as b
 from labs.catalog.recovery import messages as m
 from labs.catalog.recovery import mistakes

@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about a restore."""
 
-from __future__ import annotations
-
 from labs.catalog.recovery.backups import DIFFERENTIAL, HOUR, INCREMENTAL, Backup, day_of
 from labs.catalog.recovery.database import Incident
 from labs.catalog.recovery.messages import STORE

@@ -1,7 +1,5 @@
 """The settings of the recovery lab."""
 
-from __future__ import annotations
-
 from labs.catalog.recovery import backups as b
 from labs.catalog.recovery.database import RUNNING, SERVERS, SHIP_EVERY_MIN
 from labs.catalog.recovery.store import OFFSITE, PLANS

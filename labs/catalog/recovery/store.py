@@ -3,8 +3,6 @@
 Each place of the plan has all of them, so they exist for as long as one place does.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.recovery import backups as b

@@ -1,7 +1,5 @@
 """The student's actions: write and read at a chosen server, promote one, break things."""
 
-from __future__ import annotations
-
 import dataclasses
 from functools import partial
 from typing import Any

@@ -3,8 +3,6 @@
 The history checkers of the engine judge the same answers by their values alone.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 import msgspec

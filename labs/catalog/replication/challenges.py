@@ -1,7 +1,5 @@
 """The challenges, from gentle to hard."""
 
-from __future__ import annotations
-
 from labs.catalog.replication import goals
 from labs.catalog.replication.scripts import cut_off, read, stop, write
 from labs.engine.actions import at

@@ -1,7 +1,5 @@
 """Builds the servers, members and links of a run, and finds them in it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

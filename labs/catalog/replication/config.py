@@ -1,7 +1,5 @@
 """How the servers are configured. The policy can change during a run; the rest cannot."""
 
-from __future__ import annotations
-
 import msgspec
 
 ONE_LEADER, SEVERAL_LEADERS, NO_LEADER = DESIGNS = ("one leader", "several leaders", "no leader")

@@ -9,8 +9,6 @@ The voting rules are Raft's: Ongaro and Ousterhout, "In Search of an Understanda
 Algorithm", 2014, sections 5.1, 5.2 and 5.4.1.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.replication.config import BEAT_US

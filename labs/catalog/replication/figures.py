@@ -1,7 +1,5 @@
 """Ana's profile picture on two or three replicas, with one leader, two leaders or none."""
 
-from __future__ import annotations
-
 from labs.catalog.replication.settings import READ_FROM, REPLICATION, R
 from labs.catalog.replication.switches import SESSIONS
 from labs.engine.figures import Control, Figure, Number, Option, buttons, option

@@ -1,7 +1,5 @@
 """What the challenges look for in a run."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.replication.cluster import any_server, servers

@@ -1,7 +1,5 @@
 """Guarantees about what the replicas hold."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.replication import answers

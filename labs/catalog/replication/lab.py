@@ -1,7 +1,5 @@
 """The replication lab: what can be set, done and seen."""
 
-from __future__ import annotations
-
 from labs.catalog.replication import labels
 from labs.catalog.replication.actions import ACTIONS
 from labs.catalog.replication.challenges import CHALLENGES

@@ -1,7 +1,5 @@
 """How messages, notes and servers are drawn and named, and the panels."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.replication import messages as m

@@ -11,8 +11,6 @@ Source: DeCandia and others, "Dynamo", SOSP 2007, sections 4.5, 4.6 and 5. Dynam
 versions side by side; here the later timestamp wins.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

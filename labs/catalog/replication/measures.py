@@ -1,7 +1,5 @@
 """What a question can ask of a run, and the tables from which the answer follows."""
 
-from __future__ import annotations
-
 from labs.catalog.replication import mistakes
 from labs.catalog.replication.cluster import any_server, leader, servers
 from labs.catalog.replication.config import NO_LEADER

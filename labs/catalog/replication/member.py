@@ -4,8 +4,6 @@ A member never repeats a request. After a timeout the member uses the next serve
 nearest one answers again.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.replication.messages import Ping, Reply, Request

@@ -2,8 +2,6 @@
 2p + 1. Each leaf is the hash of one row.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import lru_cache
 

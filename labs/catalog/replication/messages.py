@@ -1,7 +1,5 @@
 """What members and servers say to each other. `id` names a member's operation."""
 
-from __future__ import annotations
-
 from labs.catalog.replication.rows import Row, Store, Version
 from labs.engine.node import Message
 

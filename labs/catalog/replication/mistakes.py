@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about replicas."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from labs.catalog.replication.rows import Row

@@ -5,8 +5,6 @@ server sends every row that the other lacks, also rows from third servers, in on
 write never arrives before the writes that it may depend on.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec.structs import replace

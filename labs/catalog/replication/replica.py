@@ -10,8 +10,6 @@ The first N servers are the homes of all keys. The others are stand-ins.
 Source: DeCandia and others, "Dynamo", SOSP 2007, sections 4.6, 4.7 and 5.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.replication import merkle

@@ -1,7 +1,5 @@
 """What a copy holds: one row for each key, with a version by which all servers sort it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import msgspec

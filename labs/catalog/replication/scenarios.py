@@ -1,7 +1,5 @@
 """The named starts, and the steps that lessons link to."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.catalog.replication.config import NO_LEADER, REPLICATIONS, SEVERAL_LEADERS

@@ -1,7 +1,5 @@
 """Short forms for the commands of scenarios, switches and challenges. Times are in seconds."""
 
-from __future__ import annotations
-
 from labs.engine.actions import ScriptEntry, at
 
 

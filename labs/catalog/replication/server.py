@@ -4,8 +4,6 @@ A running server answers every request in time. It passes a request on at most o
 comes back the same way. So a member behind a partition cannot use the servers on the other side.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 import msgspec

@@ -1,7 +1,5 @@
 """What a cluster starts with, and how its policy and its workload change during a run."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec.structs import replace

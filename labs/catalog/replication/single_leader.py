@@ -12,8 +12,6 @@
 Sessions: Terry and others, "Session Guarantees for Weakly Consistent Replicated Data", 1994.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """The rules that can be turned off, each with a run that shows what it is for."""
 
-from __future__ import annotations
-
 from labs.catalog.replication.config import NO_LEADER, SEVERAL_LEADERS
 from labs.catalog.replication.member import Member
 from labs.catalog.replication.scripts import cut_off, read, stop, write

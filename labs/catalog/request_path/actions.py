@@ -1,7 +1,5 @@
 """What a student can do besides the faults: turn rules on and off, rent regions, roll back."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -5,8 +5,6 @@ when all are answered. The page is loaded once, and again after each change to t
 waterfall stands still while it is read.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.request_path.site import LAYERS, STOCK

@@ -1,7 +1,5 @@
 """One page on its way: its round trips, its weight, and the components that it depends on."""
 
-from __future__ import annotations
-
 from labs.catalog.request_path.catalogue import SEQUENTIAL, UPGRADE_TIMES, WAYS
 from labs.catalog.request_path.scrolling import TOP_MAX
 from labs.catalog.request_path.settings import (

@@ -1,7 +1,5 @@
 """When a challenge is met. Pages are judged by what was measured of every one."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

@@ -1,7 +1,5 @@
 """The boxes of all regions, rented or not, and the people of four continents."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from itertools import product
 from typing import Any

@@ -2,8 +2,6 @@
 within its limit.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.request_path.site import CONTINENTS, country

@@ -1,7 +1,5 @@
 """The request path: what a click passes on its way, and what each step of the way costs."""
 
-from __future__ import annotations
-
 from labs.catalog.request_path import catalogue, scrolling
 from labs.catalog.request_path.actions import ACTIONS
 from labs.catalog.request_path.challenges import CHALLENGES

@@ -1,7 +1,5 @@
 """What can be asked of a quiet run, in which every request is shown, and what is shown for it."""
 
-from __future__ import annotations
-
 from labs.catalog.request_path import mistakes
 from labs.catalog.request_path.site import CONTINENTS, country
 from labs.engine.diagrams import Timeline

@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about the path of a request."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from math import ceil
 

@@ -1,7 +1,5 @@
 """What the browser draws."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.request_path.site import CONTINENTS, LAYERS, REGIONS

@@ -1,7 +1,5 @@
 """Named starts, each with a seed that shows the typical case."""
 
-from __future__ import annotations
-
 from labs.engine.actions import at
 from labs.engine.definition import Objective, Scenario
 

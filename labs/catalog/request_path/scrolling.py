@@ -1,7 +1,5 @@
 """Visitors scroll down a page whose images are loaded lazily, some rows ahead of the screen."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.engine.arguments import int_arg

@@ -1,7 +1,5 @@
 """The lab's settings."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.request_path.actions import follow

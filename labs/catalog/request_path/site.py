@@ -1,7 +1,5 @@
 """The site: which boxes there are, where they stand, and whom each asks under a plan."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """One visitor who loads the same page again and again, so that a figure can follow each step."""
 
-from __future__ import annotations
-
 from labs.engine.node import Context
 from labs.parts.clients.browsers import RESOLVE, Browsers, list_steps
 

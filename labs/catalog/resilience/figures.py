@@ -1,7 +1,5 @@
 """The small shop: how a slow dependency spreads, and what contains it."""
 
-from __future__ import annotations
-
 from labs.catalog.resilience.services import DATABASE, ORDER, PAGE
 from labs.catalog.resilience.settings import TIMEOUT
 from labs.catalog.resilience.small_shop import BULKHEAD

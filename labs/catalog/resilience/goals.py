@@ -1,7 +1,5 @@
 """When a challenge is met. The goals judge every request, as the metrics count them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import msgspec

@@ -1,7 +1,5 @@
 """The resilience lab: what happens to a shop when one of its services becomes slow."""
 
-from __future__ import annotations
-
 from labs.catalog.resilience.challenges import CHALLENGES
 from labs.catalog.resilience.figures import FIGURES, SUBJECTS
 from labs.catalog.resilience.measures import GIVENS, MEASURES

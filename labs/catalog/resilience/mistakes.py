@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about retries and circuit breakers."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 
 from labs.engine.events import OperationEvent

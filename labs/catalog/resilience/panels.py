@@ -1,7 +1,5 @@
 """How the shop is drawn, what its panels show, and what names in the code are called."""
 
-from __future__ import annotations
-
 from labs.catalog.resilience.services import ORDER, PAGE
 from labs.engine.appearance import style_notes
 from labs.parts import panels

@@ -1,7 +1,5 @@
 """Named starts, each with a seed that shows the typical case."""
 
-from __future__ import annotations
-
 from labs.catalog.resilience.services import ORDER, PAGE
 from labs.catalog.resilience.shop import outage, split, wall
 from labs.engine.actions import at

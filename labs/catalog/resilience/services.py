@@ -2,8 +2,6 @@
 needs the stock and the payment. Catalogue and stock ask the same database.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any

@@ -4,8 +4,6 @@ A slow database costs responses under any safeguard. Where that is the fault, th
 large as it can be, and the time to recover is what is judged.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.resilience.shop import outage, split, wall

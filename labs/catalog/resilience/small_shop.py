@@ -4,8 +4,6 @@ It has no stock service: a page needs the catalogue and shows reviews, and an or
 payment. All times are fixed, so that every wait in a figure has a visible cause.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any, NamedTuple

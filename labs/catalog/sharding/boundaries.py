@@ -4,8 +4,6 @@ A boundary is the number of letters before it. The two may cross: the lower one 
 first shard's range.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from math import gcd
 from typing import Any

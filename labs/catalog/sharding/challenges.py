@@ -2,8 +2,6 @@
 of the metrics.
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

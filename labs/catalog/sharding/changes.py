@@ -5,8 +5,6 @@ Each takes a layout and gives the next one, or refuses in words. Nothing moves h
 shards' work.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from labs.catalog.sharding.layout import MEMBERS_MIN, WEIGHTED, Layout, Refusal, halves, servers

@@ -5,8 +5,6 @@ after that and brings an older version, or nothing, is stale; so is a write that
 is not newer. The checkers look at `stale`, which counts every request, sampled or not.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Any
 

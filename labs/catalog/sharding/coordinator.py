@@ -15,8 +15,6 @@ The map and the phase are on disk; the rest is asked for again after a restart. 
 a map: shards refuse what they route by an old one, and then they ask.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """Few enough keys to see where each one lives, and which of them move."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Free play: cats' profiles on three busy shards, with two spares."""
 
-from __future__ import annotations
-
 import dataclasses
 from typing import Any, NamedTuple
 

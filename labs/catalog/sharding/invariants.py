@@ -2,8 +2,6 @@
 got.
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

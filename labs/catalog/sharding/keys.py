@@ -5,8 +5,6 @@ with 68 % of them from A to M, so that cutting the alphabet in the middle does n
 the middle.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import accumulate
 

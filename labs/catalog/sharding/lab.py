@@ -1,7 +1,5 @@
 """The sharding lab: its nodes, and the parts that the modules beside this one declare."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

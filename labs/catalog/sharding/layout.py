@@ -7,8 +7,6 @@ servers after the owner). `holders` of a key are its owner, which takes the writ
 copies, which answer reads too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 

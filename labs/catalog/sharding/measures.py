@@ -2,8 +2,6 @@
 ones, the seed says.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 
 from labs.catalog.sharding import mistakes

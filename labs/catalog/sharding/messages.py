@@ -4,8 +4,6 @@ Every message has a `trace`: the operation it belongs to (`labs.engine.flows`). 
 rare and all shown; what only counts keys down is never shown on its own.
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about where keys are placed."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

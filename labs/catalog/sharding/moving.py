@@ -12,8 +12,6 @@ A transfer counts only under the map it was sent under: one that comes late woul
 from the dead.
 """
 
-from __future__ import annotations
-
 from labs.catalog.sharding.layout import table
 from labs.catalog.sharding.messages import MapAck, MapUpdate, Progress, Transfer, TransferReply
 from labs.catalog.sharding.state import Batch, Item, Push, ShardState

@@ -1,7 +1,5 @@
 """What is said and shown of this lab, all as data (docs/extending/panels.md)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.sharding import messages as m

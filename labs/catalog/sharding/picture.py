@@ -6,8 +6,6 @@ The key space is a circle of `CELLS` equal cells. Twelve servers with 128 virtua
 is one character, so a picture is 720 bytes, told once a change.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 

@@ -6,8 +6,6 @@ not have yet is asked of the old owner, and when that one has sent it away meanw
 holder again (dual reads).
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

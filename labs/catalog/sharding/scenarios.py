@@ -1,7 +1,5 @@
 """Named starts: what each one is for, and why this seed."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.engine.actions import at

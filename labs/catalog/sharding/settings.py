@@ -1,7 +1,5 @@
 """The settings of the sharding lab, and how those that are live reach the nodes."""
 
-from __future__ import annotations
-
 from labs.catalog.sharding import changes
 from labs.catalog.sharding.cluster import clients, order
 from labs.catalog.sharding.layout import SCHEMES

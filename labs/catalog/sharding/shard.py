@@ -17,8 +17,6 @@ old owner while a slot migrates); Sage Weil et al., "Ceph", OSDI 2006, section 5
 cluster map carried by requests).
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.sharding.layout import table

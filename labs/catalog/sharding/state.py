@@ -5,8 +5,6 @@ reference. The queue is in memory and in no snapshot, so it may change in place:
 a second go through it.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -2,8 +2,6 @@
 its presence does not.
 """
 
-from __future__ import annotations
-
 from labs.engine.actions import at
 from labs.engine.settings import Counterexample, Setting
 

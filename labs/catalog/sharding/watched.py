@@ -1,7 +1,5 @@
 """Nodes that publish every key and every change of their queue, for the small runs of figures."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Any, NamedTuple
 

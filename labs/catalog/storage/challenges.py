@@ -1,7 +1,5 @@
 """A challenge for each topic, and the goals that recognise them."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.storage.data_node import BLOCKS

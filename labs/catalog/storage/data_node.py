@@ -1,7 +1,5 @@
 """A data node stores blocks, and a client writes a file once and then keeps reading it."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

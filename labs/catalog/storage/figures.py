@@ -1,7 +1,5 @@
 """A figure for each topic."""
 
-from __future__ import annotations
-
 from labs.catalog.storage import settings
 from labs.catalog.storage.invariants import SLOW_PERMILLE_MAX
 from labs.engine.figures import Figure, Number, buttons, option, readout

@@ -1,7 +1,5 @@
 """What the stores guarantee."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.storage.placement import DATA_NODES

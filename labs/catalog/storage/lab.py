@@ -1,7 +1,5 @@
 """Storage: a distributed file system, an object store's bill, and four data models."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

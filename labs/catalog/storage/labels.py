@@ -1,7 +1,5 @@
 """How messages, notes and nodes are drawn and described."""
 
-from __future__ import annotations
-
 from labs.catalog.storage import messages as m
 from labs.catalog.storage.settings import SETTINGS
 from labs.engine.appearance import style_messages, style_notes, style_roles

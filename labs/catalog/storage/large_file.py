@@ -4,8 +4,6 @@ A file of eight blocks usually survives the loss of a rack by luck, and one of t
 Only the placement is simulated, so nothing is copied after a loss.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

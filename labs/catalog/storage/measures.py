@@ -1,7 +1,5 @@
 """What questions can ask of a run, and the tables from which the answers follow."""
 
-from __future__ import annotations
-
 from labs.catalog.storage import mistakes, prices
 from labs.catalog.storage.name_node import NAME_NODE
 from labs.catalog.storage.tiers import BUCKET

@@ -1,7 +1,5 @@
 """The messages of all three topics."""
 
-from __future__ import annotations
-
 from labs.engine.node import Message
 
 # The distributed file system

@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about re-replication and storage charges."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.catalog.storage.prices import UPLOADED_GB, StorageClass

@@ -5,8 +5,6 @@ index entry, a column, a node or an edge. The cost of a query is the number of v
 that it reads. Only the document store has a secondary index, on the city.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 

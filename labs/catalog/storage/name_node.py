@@ -4,8 +4,6 @@ It never carries data. Its map is only in memory, so after a restart it waits fo
 reports before it changes anything, which HDFS calls safe mode.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -8,8 +8,6 @@ Sources: "Replica Placement" in Hadoop's HDFS Architecture guide, and Shvachko a
 Hadoop Distributed File System" (2010), sections III.B to III.D.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 RACKS, NODES_PER_RACK, REPLICAS = 3, 3, 3

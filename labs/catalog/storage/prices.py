@@ -11,8 +11,6 @@ Uploads and outgoing traffic cost the same under all rules, and are left out. So
 40 kB of metadata per object and the temporary copy that a restore makes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import groupby

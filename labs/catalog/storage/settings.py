@@ -1,7 +1,5 @@
 """What a student can change during a run."""
 
-from __future__ import annotations
-
 from labs.catalog.storage.prices import CLASSES, KEPT_MONTHS
 from labs.engine.settings import OFF_ON, Change, Setting
 

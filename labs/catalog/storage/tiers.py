@@ -4,8 +4,6 @@ The trace is synthetic: a photo is read twelve times in its first month, and its
 square of its age. A change of the rules bills the latest month again, as if they always applied.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

@@ -1,7 +1,5 @@
 """What a student can ask of the phones and the readers."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any
 

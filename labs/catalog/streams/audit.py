@@ -1,7 +1,5 @@
 """The true numbers of a run, for checkers, goals and measures. No code of the readers is used."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 

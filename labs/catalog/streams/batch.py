@@ -4,8 +4,6 @@ It reports only windows whose data is complete: both phones have told the log th
 older. Its results are therefore exact, and one phone in a tunnel delays them.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

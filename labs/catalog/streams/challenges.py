@@ -1,7 +1,5 @@
 """What a student can try to bring about, from gentle to hard."""
 
-from __future__ import annotations
-
 from labs.catalog.streams import goals
 from labs.catalog.streams.settings import ALLOWANCE, CODE, LATE_EVENTS
 from labs.engine.actions import at

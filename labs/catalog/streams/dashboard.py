@@ -4,8 +4,6 @@ One payment arrives promptly in every second, and moves the watermark on. A weak
 others, and a tunnel delays Ana's. The owner's dashboard shows the first two windows.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.streams import messages as m

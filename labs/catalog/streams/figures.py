@@ -1,7 +1,5 @@
 """A log that is replayed into balances, and a stream that is counted in windows."""
 
-from __future__ import annotations
-
 from labs.catalog.streams import dashboard, repair
 from labs.catalog.streams.ledger import CORRECT, FAULTY, TODAY
 from labs.catalog.streams.messages import STREAM, TOTALS

@@ -1,7 +1,5 @@
 """How the challenges are judged. Every goal watches every run, also one without its reader."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.streams.audit import true_ledger

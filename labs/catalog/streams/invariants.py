@@ -1,7 +1,5 @@
 """What the log and its readers guarantee. A late event breaks no guarantee if it is reported."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.streams.audit import logged, true_counts, true_ledger, unsent

@@ -1,7 +1,5 @@
 """What messages, notes and names of the code are called in a sentence."""
 
-from __future__ import annotations
-
 from labs.catalog.streams import messages as m
 from labs.engine.appearance import style_messages, style_notes
 from labs.parts.clients.rounds import ROUND_LABELS, ROUND_NOTES

@@ -1,7 +1,5 @@
 """Balances as a function of payments, and the payments of last week."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.streams.messages import ACCOUNTS, DEPOSIT, PURCHASE, REFUND, Payment

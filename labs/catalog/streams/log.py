@@ -4,8 +4,6 @@ Readers keep their own positions. A fetch at the end of the log waits for the ne
 or its answer can be lost, so readers repeat it, and take only the page that follows their position.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, NamedTuple

@@ -3,8 +3,6 @@
 It cannot tell a replay from a new order. It only ignores orders that the network copied or delayed.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

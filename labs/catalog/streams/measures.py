@@ -1,7 +1,5 @@
 """What questions can ask of a run, and the tables from which a student can work it out."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.streams import mistakes

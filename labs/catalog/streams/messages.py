@@ -1,7 +1,5 @@
 """What phones, the log and its readers say to each other. Events are numbered from 1."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.engine.node import Message

@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about projections and windows."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.catalog.streams.audit import logged

@@ -1,7 +1,5 @@
 """How the lab is drawn."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.streams.messages import ACCOUNTS, TOTALS

@@ -3,8 +3,6 @@
 A weak signal delays some payments, so they reach the log out of order. A tunnel delays all of them.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -6,8 +6,6 @@ events and sends no receipts. Time travel is a second replay that stops at an ea
 Source: Fowler, "Event Sourcing", martinfowler.com, 2005.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 

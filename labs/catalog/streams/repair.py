@@ -4,8 +4,6 @@ The projection saved a snapshot every night. Each replay begins with that damage
 attempts can be compared, and reads one event at a time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The settings of the streams lab."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.streams import dashboard, repair

@@ -7,8 +7,6 @@ result is corrected. Position and windows are saved together, so a restart count
 Source: Akidau et al., "The Dataflow Model", VLDB 2015, sections 1.3 and 2.3.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """The rules that can be turned off, each with a run that shows what it is for."""
 
-from __future__ import annotations
-
 from labs.engine.actions import at
 from labs.engine.settings import Counterexample, Setting
 

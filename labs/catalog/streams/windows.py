@@ -6,8 +6,6 @@ session as long as the pause, and sessions that overlap become one.
 Source: Akidau et al., "The Dataflow Model", VLDB 2015, sections 1.2 and 2.2.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """What a student can do to a running design. A component's id stands for all its nodes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from typing import Any

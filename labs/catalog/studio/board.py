@@ -1,7 +1,5 @@
 """The data for the board: the palette, and how to combine the readings of a component."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.studio import design

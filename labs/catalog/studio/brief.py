@@ -6,8 +6,6 @@ machines have the utilisation of the full load. Rates and times in a brief are t
 while the bill and the estimate are for the whole system.
 """
 
-from __future__ import annotations
-
 from typing import Annotated, Literal
 
 import msgspec

@@ -4,8 +4,6 @@ It reads through if one of its wires leads to the data. Otherwise it reports a m
 which reads the database and stores the answer here (cache-aside).
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """What makes a brief a chapter of the shop that a student grows through the course."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from msgspec import UNSET, Meta, UnsetType

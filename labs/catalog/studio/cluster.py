@@ -1,7 +1,5 @@
 """The cluster of a design: a node for each server, with its placement, work, price and calls."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from importlib import import_module

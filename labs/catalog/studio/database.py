@@ -20,8 +20,6 @@ recent operations, so an idempotency key is replicated and lost together with it
 holds for the rows of the `outbox`.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -4,8 +4,6 @@ Reading refuses what is no design at all. A design that cannot work is still a d
 its requests fail with a reason.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """The name server and the rate limiter. A load balancer needs no class: see `server`."""
 
-from __future__ import annotations
-
 from labs.catalog.studio.server import OF, StudioServer, StudioServerConfig
 from labs.engine.node import Context
 from labs.parts.rate_limits import limiter

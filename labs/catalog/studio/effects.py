@@ -5,8 +5,6 @@ the idempotency key if the clients make one for each operation, and it tells the
 were repeated. A key that is new for each attempt never matches, so it acts like no key at all.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 OPERATIONS_MAX = 4_000  # as in a real store, old keys expire

@@ -1,7 +1,5 @@
 """Cold starts: a design that is one function, with so few requests that each can be drawn."""
 
-from __future__ import annotations
-
 from labs.catalog.studio.brief import HOURS, Brief, Crowd, Objectives, RequestKind
 from labs.catalog.studio.design import Change, Component, Design, Wire, plain
 from labs.engine.definition import Objective, Scenario

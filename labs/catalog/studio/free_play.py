@@ -1,7 +1,5 @@
 """What the lab runs unless it is given a brief and a design."""
 
-from __future__ import annotations
-
 from labs.catalog.studio.brief import Brief, Crowd, Incident, RequestKind, Scenario
 from labs.catalog.studio.design import Component, Design, Wire
 

@@ -1,7 +1,5 @@
 """The damage that outlasts a run: writes that are lost or repeated, late jobs, and split brain."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import msgspec

@@ -1,7 +1,5 @@
 """What a design promises when it acknowledges a write."""
 
-from __future__ import annotations
-
 from itertools import combinations
 
 from labs.catalog.studio.database import Database

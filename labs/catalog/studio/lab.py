@@ -1,7 +1,5 @@
 """The studio: a design that a student drew, under the load of a brief."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.catalog.studio import panels

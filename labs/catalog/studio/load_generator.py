@@ -9,8 +9,6 @@ further round trips (`labs.parts.clients.browsers`). A flood comes from a few us
 items that no cache has, and who do not wait for the answers.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.studio.brief import HOSTILE_USERS, HOURS, RATE_PER_S_MAX, Crowd, RequestKind

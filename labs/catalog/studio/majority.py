@@ -18,8 +18,6 @@ Source: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorit
 follower adopts the leader's whole log, so the term of a log is that of the leader that sent it.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 import msgspec

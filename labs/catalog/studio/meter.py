@@ -1,7 +1,5 @@
 """The usage of a server so far, and what a month of such usage costs for all cells."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.studio.brief import HOURS, Brief

@@ -1,7 +1,5 @@
 """Three small, broken shops that teach the board. static/studio/moves.js has their instructions."""
 
-from __future__ import annotations
-
 from labs.catalog.studio.brief import HOURS, Brief, Crowd, Provider, RequestKind
 from labs.catalog.studio.design import Component, Design, Wire, plain
 from labs.engine.definition import Scenario

@@ -6,8 +6,6 @@ has ended, and two can be active at once. A scenario fails as soon as its error 
 when it ends and has missed an objective.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

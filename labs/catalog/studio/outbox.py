@@ -6,8 +6,6 @@ second the leader sends the committed rows, and it deletes a row when the queue 
 can send a row again, so delivery is at least once.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.parts.messages import Request

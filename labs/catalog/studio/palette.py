@@ -7,8 +7,6 @@ other types of its role have in common.
 No setting makes work smaller: what a request needs is in the brief, and capacity has a price.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import cache
 from typing import Literal, NamedTuple

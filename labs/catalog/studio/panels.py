@@ -1,7 +1,5 @@
 """How a run of the studio is shown."""
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from labs.catalog.studio.board import READINGS, palette

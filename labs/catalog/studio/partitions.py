@@ -1,7 +1,5 @@
 """Network partitions between the machines of a design. Users still reach both sides."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.studio.database import Database

@@ -1,7 +1,5 @@
 """The region and zone of each server of a component, and the latency between servers."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from labs.catalog.studio.brief import Brief

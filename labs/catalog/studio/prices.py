@@ -1,7 +1,5 @@
 """What the price of a component is made of, as far as the drawing tells."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.studio.brief import Brief

@@ -5,8 +5,6 @@ leads to a component that saves work: a cache that may keep the answer, a queue,
 Users, DNS and the CDN are outside the data centre, so they reach only a component's first server.
 """
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from labs.catalog.studio.design import Component, Wire

@@ -1,7 +1,5 @@
 """Plays a scenario of a brief, by scheduling the same actions that a student can take."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -16,8 +16,6 @@ if all servers on its own have just failed.
 The meter is on disk, so that a crash does not erase the bill.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

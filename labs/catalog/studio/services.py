@@ -1,7 +1,5 @@
 """Compute: the servers of a service, a fleet with its autoscaler, and functions."""
 
-from __future__ import annotations
-
 from itertools import count
 from typing import Any, ClassVar
 

@@ -1,7 +1,5 @@
 """The latency and availability of one scenario, as both live runs and the judge count them."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """Stores that are rented as a service: for files, for payments, and for jobs."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.catalog.studio.effects import Effects

@@ -5,8 +5,6 @@ one task for each need that the brief names. A wire carries a task only if the t
 downstream, so no drawing can acknowledge a write that reaches no store.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from labs.catalog.studio.brief import DATA, FILE, JOB, Brief, RequestKind

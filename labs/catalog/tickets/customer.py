@@ -2,8 +2,6 @@
 the next one, but starts the next purchase at the usual server again.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.tickets.messages import Buy, Ticket

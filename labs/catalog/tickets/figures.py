@@ -1,7 +1,5 @@
 """The seats of the concert, and the servers that must sell each of them only once."""
 
-from __future__ import annotations
-
 from labs.engine.figures import Control, Figure, Option, click, readout
 from labs.engine.subjects import Subject
 

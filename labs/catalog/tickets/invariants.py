@@ -1,7 +1,5 @@
 """What a ticket office guarantees."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """What a customer and the ticket servers say to each other."""
 
-from __future__ import annotations
-
 from labs.engine.node import Message
 
 

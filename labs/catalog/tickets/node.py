@@ -8,8 +8,6 @@ empty, and the buyer gets the next one. Deciding such a seat as well takes conse
 Without `needs_majority` a server believes that whoever does not answer is dead.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

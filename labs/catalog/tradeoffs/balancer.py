@@ -4,8 +4,6 @@ The game has turns, so that thinking costs nothing. In each turn one request arr
 server does one second of work.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

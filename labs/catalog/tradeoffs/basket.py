@@ -5,8 +5,6 @@ behind holds the read until it has caught up (Terry et al., "Session Guarantees 
 Consistent Replicated Data", 1994).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from itertools import pairwise
 from typing import Any, ClassVar, NamedTuple

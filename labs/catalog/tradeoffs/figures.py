@@ -1,7 +1,5 @@
 """One figure for each experiment. Their pictures draw the controls and the numbers."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.catalog.tradeoffs.moves import BACKOFF, MIXED, REBOOT, RETRIES, SESSIONS, R, W

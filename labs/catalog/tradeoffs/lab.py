@@ -1,7 +1,5 @@
 """Ten experiments in a shop, each with a goal that no extreme setting reaches."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any

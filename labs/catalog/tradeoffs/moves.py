@@ -1,7 +1,5 @@
 """The reader's settings and moves. Nearly all of them begin a new round."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.tradeoffs import balancer, basket, partition, quorum

@@ -3,8 +3,6 @@
 For each record, the follower either asks the leader or answers from its own data.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

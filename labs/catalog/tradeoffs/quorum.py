@@ -4,8 +4,6 @@ They are at opposite ends of the row, which is the worst case: their quorums ove
 W + R > N (Gifford, "Weighted Voting for Replicated Data", 1979).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar
 

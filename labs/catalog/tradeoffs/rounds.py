@@ -4,8 +4,6 @@ A round begins by resetting all nodes. Messages carry its number, and those of a
 ignored. Nothing uses chance, so a result depends on neither the seed nor the reader's pace.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 import msgspec

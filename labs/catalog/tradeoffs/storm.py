@@ -3,8 +3,6 @@
 It cannot tell that a caller has given up, so it works through abandoned queries like any others.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

@@ -1,7 +1,5 @@
 """What a student can do, and the steps that lessons link to."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Things to bring about. Each goal reads the notes of the nodes."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

@@ -8,8 +8,6 @@ Source: Mohan, Lindsay and Obermarck, "Transaction Management in the R* Distribu
 Management System", 1986.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -12,8 +12,6 @@ Sources: Berenson and others, "A Critique of ANSI SQL Isolation Levels", 1995, s
 Robinson, "On Optimistic Methods for Concurrency Control", 1981, for the check at the commit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Two sessions on one database, two-phase commit, and a saga."""
 
-from __future__ import annotations
-
 from labs.catalog.transactions import settings
 from labs.catalog.transactions.database import READ_COMMITTED, REPEATABLE_READ, SERIALIZABLE
 from labs.catalog.transactions.server import AFTER

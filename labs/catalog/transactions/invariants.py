@@ -1,7 +1,5 @@
 """What transactions guarantee. A guarantee about nodes that a story does not have always holds."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Any

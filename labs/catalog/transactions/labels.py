@@ -1,7 +1,5 @@
 """How messages, notes and nodes are drawn and said, and what two runs are compared by."""
 
-from __future__ import annotations
-
 from labs.catalog.transactions import messages as m
 from labs.catalog.transactions.service import SERVICES
 from labs.engine.appearance import style_messages, style_notes, style_roles

@@ -6,8 +6,6 @@ stop. Meanwhile other customers need the same two rows, and queue for as long as
 Each payment begins with fresh balances, so that its result can be compared with the earlier ones.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.transactions import messages as m

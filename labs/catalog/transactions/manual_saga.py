@@ -8,8 +8,6 @@ A step needs its compensation if it has happened or may have. The exception is a
 e-mail: the order has committed by then, so the saga must go forwards and compensate nothing.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

@@ -3,8 +3,6 @@
 With `random_rounds` the seeds differ. A long `pause_ms` keeps the second round away.
 """
 
-from __future__ import annotations
-
 from labs.catalog.transactions import mistakes
 from labs.catalog.transactions.database import Database, in_words, newest
 from labs.catalog.transactions.invariants import shop_of

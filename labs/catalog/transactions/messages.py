@@ -1,7 +1,5 @@
 """What the nodes say to each other. Any message may be lost, late or repeated."""
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.engine.node import Message

@@ -1,7 +1,5 @@
 """Feedback for the likely wrong predictions about transactions and sagas."""
 
-from __future__ import annotations
-
 from labs.catalog.transactions.messages import Basket, Start
 from labs.catalog.transactions.server import ABORTED, COMMITTED
 from labs.catalog.transactions.service import WORK

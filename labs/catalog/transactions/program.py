@@ -2,8 +2,6 @@
 the whole program again if the database aborts the transaction.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

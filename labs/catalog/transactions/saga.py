@@ -8,8 +8,6 @@ be taken back: the decision to send it is the commit of the order.
 Source: Garcia-Molina and Salem, "Sagas", SIGMOD 1987.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

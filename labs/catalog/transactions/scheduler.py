@@ -5,8 +5,6 @@ to commit. A session that is still open afterwards, because it was aborted, retr
 is played once, so that its result stays until the schedule or the isolation level changes.
 """
 
-from __future__ import annotations
-
 from itertools import permutations
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ The moments in which a crash matters are too short to hit with a click. So a ser
 hang at such a point. It then does nothing until somebody stops it and starts it again.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any, ClassVar, NamedTuple
 

@@ -4,8 +4,6 @@ Steps and compensations may be repeated and may overtake each other. So a servic
 order what it did, and also a compensation that found nothing to reverse.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """What a run starts with. A new workload or isolation level begins a new round."""
 
-from __future__ import annotations
-
 from labs.catalog.transactions.database import LEVELS, READ_COMMITTED, REPEATABLE_READ
 from labs.catalog.transactions.invariants import shop_of
 from labs.catalog.transactions.scheduler import Scheduler

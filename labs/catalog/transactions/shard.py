@@ -8,8 +8,6 @@ Source: Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery in 
 1987.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

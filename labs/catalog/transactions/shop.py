@@ -6,8 +6,6 @@ works out the dependencies between the committed transactions, in which a cycle 
 were not serializable. Then it pauses before the next round.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

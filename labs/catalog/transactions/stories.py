@@ -4,8 +4,6 @@ A program yields statements and gets the rows that they return. It is pure, so a
 results and runs the program again from its beginning to find the next statement.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Generator, Iterable
 from itertools import permutations
 from typing import Any, NamedTuple

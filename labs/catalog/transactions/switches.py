@@ -1,7 +1,5 @@
 """The rules that can be turned off, each with a run that shows what it is for."""
 
-from __future__ import annotations
-
 from labs.catalog.transactions.database import REPEATABLE_READ, SERIALIZABLE
 from labs.catalog.transactions.server import AFTER, HALFWAY
 from labs.catalog.transactions.stories import ORDER, TWO_SHARDS

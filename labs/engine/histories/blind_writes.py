@@ -1,7 +1,5 @@
 """The search for an order of blind writes in which the dependencies have no cycle."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import pairwise
 

@@ -2,8 +2,6 @@
 is asked now and then.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

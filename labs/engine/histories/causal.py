@@ -39,8 +39,6 @@ writes explains what everybody read (as where the last writer wins); else they a
 process by process, p times that. At worst polynomial.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Dependencies between transactions as a graph: an order that respects them, or a cycle."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict, deque
 from collections.abc import Iterable
 from heapq import heappop, heappush

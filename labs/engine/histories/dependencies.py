@@ -11,8 +11,6 @@ Source: Kingsbury and Alvaro, "Elle: Inferring Isolation Anomalies from Experime
 VLDB 2020.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator

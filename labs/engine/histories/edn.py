@@ -7,8 +7,6 @@ the JVM in its errors. The library edn_format refuses unknown tags and tells no 
 Source: the specification at github.com/edn-format/edn.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

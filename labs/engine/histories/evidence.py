@@ -16,8 +16,6 @@ things: a proof from a short stretch of a long history, where searching the whol
 long, and small evidence.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Any, Final
 

@@ -15,8 +15,6 @@ build a highly available system using consensus", 1996).
 Cost: one pass, one entry for each operation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, Final
 

@@ -17,8 +17,6 @@ Rules every reader of a history keeps:
   text; so a key that is appended to holds only text.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, Literal
 

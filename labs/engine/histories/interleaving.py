@@ -18,8 +18,6 @@ value.
 Deciding this is NP-complete (Gibbons and Korach, "Testing shared memories", 1997, theorem 4.1).
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 from operator import ge

@@ -6,8 +6,6 @@ at dependencies that are certain, so they do not try the orders of blind writes.
 Sources: those of `serializability`; Cerone and Gotsman, "Analysing Snapshot Isolation", PODC 2016.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import partial
 from typing import Final, NamedTuple

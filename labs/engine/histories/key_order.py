@@ -13,8 +13,6 @@ section 2).
 Cost: one pass, one entry for each operation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, Final
 

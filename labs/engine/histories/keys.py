@@ -6,8 +6,6 @@ keep the others from being checked. A key whose search gets stuck is looked at f
 a short stretch up to the completion it cannot get past may prove that there is no order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final, Literal
 

@@ -37,8 +37,6 @@ checking via P-compositionality" (2015); Gibbons and Korach, "Testing shared mem
 Athalye, Porcupine (2017).
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from labs.engine.histories.register import APPEND, CAS, READ, WRITE, Call, Register

@@ -7,8 +7,6 @@ air), and anything else alone: of the rules checked in this way none is broken b
 like that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from typing import Final
 

@@ -21,8 +21,6 @@ Kleppmann, "How to do distributed locking" (2016).
 Cost: one pass; one entry for each section.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, Final
 

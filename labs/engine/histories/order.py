@@ -10,8 +10,6 @@ Cost: a clock has one number for each chain. Clocks are shared by steps that lea
 an edge is followed only as far as somebody learns from it.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator

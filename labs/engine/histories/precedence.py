@@ -2,8 +2,6 @@
 (`realtime`) or in the same process (`process`).
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final

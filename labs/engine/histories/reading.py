@@ -13,8 +13,6 @@ Jepsen's histories are read as they are. The lines of its nemesis are skipped, a
 with any line ends, as one JSON array, or in EDN.
 """
 
-from __future__ import annotations
-
 import codecs
 import json
 import re

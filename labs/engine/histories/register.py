@@ -10,8 +10,6 @@ pending calls are small integers however long the history; `info` calls, which n
 the bits above those.
 """
 
-from __future__ import annotations
-
 import heapq
 from bisect import bisect_left
 from collections import defaultdict

@@ -15,8 +15,6 @@ and further fields are passed over. Operations are told apart by their names, so
 several under way.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any, Final
 

@@ -17,8 +17,6 @@ Only steps with `known` sources are looked at: what the others saw may add edges
 never take any away.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable
 

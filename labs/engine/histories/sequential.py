@@ -19,8 +19,6 @@ Sources: Lamport, "How to make a multiprocessor computer that correctly executes
 programs" (1979); and those named.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

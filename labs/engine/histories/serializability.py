@@ -11,8 +11,6 @@ Sources: Adya, Liskov and O'Neil, "Generalized Isolation Level Definitions", ICD
 Consistency", MIT 1999, for G-single.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from itertools import pairwise
 from typing import Final

@@ -23,8 +23,6 @@ Cost: n operations of p processes take n * p, and one graph of its own reads for
 key.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Callable, Iterable
 from typing import Final

@@ -20,8 +20,6 @@ one `info` operation for itself. A *clock* gives for each chain how many of its 
 before; so a comparison is one look-up.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 from typing import Any, Final

@@ -13,8 +13,6 @@ Files are read as Elle reads them: a line with steps may have any `f` or none, a
 consist of completions alone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, Final
 

@@ -5,8 +5,6 @@ that matters is then a prefix of the longest text read, and its length tells it;
 thousand appends are not a hundred thousand texts.
 """
 
-from __future__ import annotations
-
 from typing import Any, Final
 
 from labs.engine.errors import LabError

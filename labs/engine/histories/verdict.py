@@ -1,7 +1,5 @@
 """What a check came to, as data and in words."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, Final, Literal
 

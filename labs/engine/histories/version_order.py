@@ -9,8 +9,6 @@ the one after it and to what is read there. The claims can be met by an order of
 only if no circle through a moment has two writes.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import deque
 from collections.abc import Iterable, Iterator

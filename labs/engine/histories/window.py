@@ -4,8 +4,6 @@ Moving by one level is one call out and a few in, so a search that goes down the
 again pays for the levels it passes, not for what is pending.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, insort
 from collections import defaultdict
 

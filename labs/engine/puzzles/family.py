@@ -5,8 +5,6 @@ their names must be equal. A move is identified by its sentence, so a stored ans
 without the lab.
 """
 
-from __future__ import annotations
-
 import json
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Sequence

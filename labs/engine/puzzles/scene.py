@@ -4,8 +4,6 @@ A scene is 360 units wide, which a phone shows at about one pixel each. It is st
 every dealt case, so only add to its format.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 

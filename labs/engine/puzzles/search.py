@@ -3,8 +3,6 @@
 The site calls `play` in the release that dealt a case, so its arguments and result must stay.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress

@@ -2,8 +2,6 @@
 timer. A sync takes no time, and a handler that fails is a fault of the lab instead of a crash.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from msgspec.structs import replace

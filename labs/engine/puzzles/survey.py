@@ -1,7 +1,5 @@
 """Measures what a family gives to a student who guesses, or who has memorised one answer."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

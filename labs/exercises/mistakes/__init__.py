@@ -4,8 +4,6 @@
 that raises nothing. Neither runs the source or changes an outcome.
 """
 
-from __future__ import annotations
-
 import re
 
 from labs.exercises.definition import Exercise

@@ -1,7 +1,5 @@
 """Turns the exceptions that beginners meet into advice."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

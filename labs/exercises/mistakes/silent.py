@@ -4,8 +4,6 @@ Wrong advice is worse than none, so a check either needs its symptom in the verd
 something that no working node does. The source is only parsed, and only if it is short.
 """
 
-from __future__ import annotations
-
 import ast
 import re
 import warnings

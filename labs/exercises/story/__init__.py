@@ -6,8 +6,6 @@
 A story is made after the verdict, and never changes it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from itertools import islice

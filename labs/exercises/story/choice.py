@@ -10,8 +10,6 @@ lines and changes have been told, which folds heartbeats.
 The weights were tuned on the exercises' wrong solutions. They decide only what is folded.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The source beside a story, in blocks such as functions. A long source opens with a few."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Sequence

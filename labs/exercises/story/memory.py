@@ -5,8 +5,6 @@ from its text, so an alias hides that, though never the change itself. Without a
 of `node.show` stand in for the variables.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """A story as data that JSON can hold. Its texts quote a student's node, and are bounded."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 import msgspec

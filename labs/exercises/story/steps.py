@@ -4,8 +4,6 @@ Events do not say which input caused them. A trace does, for the student's nodes
 in a run without a trace, the inputs follow from when messages arrive and timers are due.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """A story as lines for a terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from labs.exercises.story.model import Story

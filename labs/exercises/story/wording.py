@@ -1,7 +1,5 @@
 """Steps as rows of a story. All that a node said passes through `bounded`."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, islice, repeat

@@ -2,8 +2,6 @@
 number of replicas follows the load. They go to the graph's first `Controller`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

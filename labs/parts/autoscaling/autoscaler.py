@@ -15,8 +15,6 @@
 Source: Kubernetes, "Horizontal Pod Autoscaling", algorithm details and default behavior, 2025.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import msgspec

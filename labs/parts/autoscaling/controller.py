@@ -10,8 +10,6 @@ No request passes here. While the controller is down, the replicas that run go o
 nothing is replaced or scaled. After a restart it learns from the probes what runs.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -13,8 +13,6 @@ a lost replica is a difference like any other.
 Source: Kubernetes, "Deployments", rolling update, and "Pod Topology Spread Constraints", 2025.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 import msgspec

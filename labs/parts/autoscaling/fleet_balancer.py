@@ -4,8 +4,6 @@ It also plays the same requests as functions (`labs.parts.autoscaling.serverless
 be compared.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

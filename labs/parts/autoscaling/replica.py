@@ -5,8 +5,6 @@ begins cold: its machine must load and start the program before it answers anyth
 told to stop gets nothing new and finishes what it has.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 import msgspec

@@ -7,8 +7,6 @@ requests and for the time at work, and for nothing while it waits.
 Source: AWS Lambda, "Understanding the Lambda execution environment lifecycle", 2025.
 """
 
-from __future__ import annotations
-
 from heapq import heappop, heappush
 
 import msgspec

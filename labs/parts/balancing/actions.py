@@ -1,7 +1,5 @@
 """What a student can do to the balancers of a graph, and to the servers behind them."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any
 

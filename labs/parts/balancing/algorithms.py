@@ -5,8 +5,6 @@ TPDS 2001. `least response time` weighs a server's recent time by the requests i
 "peak EWMA" does in Finagle.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from math import gcd

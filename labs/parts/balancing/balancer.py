@@ -11,8 +11,6 @@
   become before they are renewed (Mitzenmacher, "How Useful Is Old Information?", IEEE TPDS 2000).
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -12,8 +12,6 @@ Source: Beyer et al., "Site Reliability Engineering", 2016, chapter 20; and the 
 checks in Brooker, "Implementing health checks", Amazon Builders' Library.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

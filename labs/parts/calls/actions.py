@@ -4,8 +4,6 @@ use for, together with `SELECTORS`.
 A rule is changed at the servers that ask. People in front keep their own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -4,8 +4,6 @@ Source: Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015. 
 whole pause is drawn, with equal jitter half of it.
 """
 
-from __future__ import annotations
-
 from labs.engine.node import Context
 
 AT_ONCE, FIXED, EXPONENTIAL, EQUAL_JITTER, FULL_JITTER = (

@@ -9,8 +9,6 @@ Sources: Nygard, "Release It!", 2007, chapter 5, for the states; the documentati
 sony/gobreaker for results from an earlier state.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 CLOSED, OPEN, HALF_OPEN = "closed", "open", "half-open"

@@ -6,8 +6,6 @@ The retry budget is a bucket of credit as in Finagle: each request fills it a li
 takes from it.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 import msgspec

@@ -17,8 +17,6 @@ attempt starts after that time.
 Source: Dean and Barroso, "The Tail at Scale", CACM 2013 (hedged requests).
 """
 
-from __future__ import annotations
-
 from heapq import heapify, heappop, heappush
 
 import msgspec

@@ -10,8 +10,6 @@ Sources: RFC 1034, section 3.6 (time to live); RFC 9293 and RFC 8446 (a round tr
 (the first window); RFC 5681 (slow start).
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """People who compare balancers: each request goes to all of them at once, with the same work."""
 
-from __future__ import annotations
-
 from labs.engine.node import Context
 from labs.parts.balancing.balancer import OPEN
 from labs.parts.calls.rpc_client import FOREVER_US

@@ -7,8 +7,6 @@ timeline.
 Source: Basiri et al., "Chaos Engineering", IEEE Software 2016.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.engine.node import Context

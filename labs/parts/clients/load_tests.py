@@ -7,8 +7,6 @@
 - A day has a quiet night and a busy evening.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.arguments import choice_arg, int_arg

@@ -3,8 +3,6 @@
 A round begins with empty servers. Arrivals and work are fixed, so no score depends on the seed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from typing import Any, ClassVar, NamedTuple

@@ -1,7 +1,5 @@
 """An open-loop client that sends at even intervals, so that every gap in a picture is an outage."""
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 import msgspec

@@ -12,8 +12,6 @@ Parameters, curves and actions multiply, so the load is capped here, where they 
 says so for as long as the cap holds requests back.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

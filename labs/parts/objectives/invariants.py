@@ -1,7 +1,5 @@
 """What holds in every graph of servers, and what its people may expect."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

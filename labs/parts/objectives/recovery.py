@@ -6,8 +6,6 @@ longer, such as retries, keeps it as busy as the fault did.
 Source: Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -5,8 +5,6 @@ it should be. What it leaves over is the error budget: so many requests may fail
 Source: Beyer and others, "The Site Reliability Workbook", 2018, chapter 2.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.checkers import Violation

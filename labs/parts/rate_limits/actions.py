@@ -1,7 +1,5 @@
 """The rules by which gateways limit requests, changed while a run plays."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -2,8 +2,6 @@
 none.
 """
 
-from __future__ import annotations
-
 from heapq import heappop, heappush
 
 import msgspec

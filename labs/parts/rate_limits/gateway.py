@@ -10,8 +10,6 @@ keeps it in `held` until a leaky bucket lets it out. The counts are in memory, s
 them.
 """
 
-from __future__ import annotations
-
 from heapq import heappop, heappush
 from typing import Any
 

@@ -4,8 +4,6 @@ The gateways and the counter remember for a moment whom they let pass, and when.
 this together, so they see what all gateways do and not what each of them believes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -2,8 +2,6 @@
 user u7 with the first API key, from host 23 of network 4. Whoever has no account is a `guest`.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 EVERYBODY, USER, KEY, ADDRESS = "everybody", "user", "key", "address"

@@ -9,8 +9,6 @@
 Source of the concurrency limit: Tarjan, "Scaling your API with rate limiters", Stripe, 2017.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 from labs.parts.rate_limits import token_bucket

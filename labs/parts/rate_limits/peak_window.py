@@ -1,7 +1,5 @@
 """The most requests of one count within one window, wherever the window begins."""
 
-from __future__ import annotations
-
 import msgspec
 
 

@@ -12,8 +12,6 @@ Sources: the bound is that of RFC 2212; the leaky bucket is from Turner, "New Di
 Communications", IEEE Communications Magazine 24(10), 1986.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:

@@ -2,8 +2,6 @@
 lab takes those it has a use for, beside the faults of `labs.engine.faults`.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.arguments import choice_arg, int_arg

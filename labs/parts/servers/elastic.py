@@ -9,8 +9,6 @@
   them. From three such numbers it fits the two costs of `scaling`.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

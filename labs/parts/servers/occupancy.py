@@ -1,7 +1,5 @@
 """Servers that publish what each worker holds and what waits in their queue, for figures."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.parts.calls.rpc_client import GIVE_UP

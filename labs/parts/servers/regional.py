@@ -9,8 +9,6 @@
   needed.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.node import Context

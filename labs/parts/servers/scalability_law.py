@@ -13,8 +13,6 @@ a sum of floats could differ between machines.
 Source: Gunther, "Guerrilla Capacity Planning", Springer 2007, chapters 4 to 6.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from fractions import Fraction
 from math import isqrt

@@ -18,8 +18,6 @@ workers integrated over time, so it obeys the utilisation law (throughput x hold
 even when one request lasts for many of these windows.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

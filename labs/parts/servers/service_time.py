@@ -5,8 +5,6 @@ long as the others.
 Integers only, since the last bit of a logarithm differs between machines.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import pairwise
 

@@ -9,8 +9,6 @@ queue is served in one of three orders:
 - by priority, and by arrival among equals.
 """
 
-from __future__ import annotations
-
 from functools import cache
 
 import msgspec

@@ -4,8 +4,6 @@ An ordinary server reports twice a second, which keeps a busy lab cheap. A figur
 request, so it needs the exact state.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.parts.servers.server import Server

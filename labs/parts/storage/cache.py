@@ -5,8 +5,6 @@ then goes on to the store. A write invalidates the key in the cache that it pass
 copies in other caches stay until they expire.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

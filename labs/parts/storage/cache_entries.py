@@ -5,8 +5,6 @@ entries here. An entry records when it was fetched rather than when it expires, 
 live also applies to what is already cached.
 """
 
-from __future__ import annotations
-
 import msgspec
 
 

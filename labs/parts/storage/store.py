@@ -7,8 +7,6 @@ Source: Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 5, "Pr
 Replication Lag".
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -4,8 +4,6 @@ A cluster has no state that matters: a host gives each process the whole state o
 first call. So one cluster can serve one host after another, also when a run goes back in time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 Its arguments are the lab's module, the parameters as JSON, and the id of the node.
 """
 
-from __future__ import annotations
-
 import sys
 from functools import partialmethod
 from importlib import import_module

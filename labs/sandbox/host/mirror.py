@@ -7,8 +7,6 @@ subclass of that class, so they work unchanged:
 A sampled run observes its nodes once per window, so most of its handlers move no state at all.
 """
 
-from __future__ import annotations
-
 from copy import copy
 from typing import Any, cast
 

@@ -4,8 +4,6 @@ The host calls one handler at a time and waits for its end, so the order of even
 A crash is SIGKILL, a restart is a new process that is given the disk, and a pause is SIGSTOP.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import msgspec

@@ -5,8 +5,6 @@ handler asked of its context. State travels as the fields that changed, in eithe
 decoded to the lab's own types as in a dump.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any, Union
 

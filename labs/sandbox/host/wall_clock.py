@@ -4,8 +4,6 @@ The host sleeps until a message or a timer is due, and hands it over at the time
 shows. That is always a little late, and much later on a busy machine. So no two runs are the same.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@ A jail has a network namespace with nothing but loopback. The only way in is a s
 makes and passes out, because a socket stays in the namespace where it was made.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import resource

@@ -4,8 +4,6 @@ A student invents the types, so the player knows only four kinds. The fields sta
 which no receiver can change.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

@@ -5,8 +5,6 @@ is killed. A trusted program can also be dumped and loaded. Its memory is the jo
 and a new program that is given them again arrives at the same state.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any

@@ -4,8 +4,6 @@ Only a `Trusted` source runs in this process. It is made from a file of the proj
 a text, so nothing that was submitted or stored can be one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass

@@ -8,8 +8,6 @@ An answer is hostile. It has no words for a sender, a time, an operation or a ve
 one can do only what the library could have done.
 """
 
-from __future__ import annotations
-
 from typing import Annotated, Any
 
 import msgspec

@@ -4,8 +4,6 @@ The engine's side knows each step's input and effects, in any language. A Python
 which lines ran and which variables changed. That part is hostile, like an `Answer`.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Annotated, Any
 

@@ -5,8 +5,6 @@ component furthest from the users is suspected first, and an outage or overload 
 that follow from it. The judge tests a suspect by playing the same run with its remedy.
 """
 
-from __future__ import annotations
-
 from labs.studio.causes import calls, consistency, gray_failures, load, outages, retries
 from labs.studio.causes.evidence import Evidence as Evidence
 from labs.studio.causes.remedies import Suspect as Suspect

@@ -1,7 +1,5 @@
 """Causes in how one component calls another: timeouts, retries, guards, fallbacks and distance."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from labs.catalog.studio.design import Component, Wire

@@ -1,7 +1,5 @@
 """Remedies that add the component which is made for the trouble, in place of a larger machine."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

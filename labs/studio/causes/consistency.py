@@ -1,7 +1,5 @@
 """Causes of duplicates and split brain, and of a shard that stops because it has no majority."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """What the servers of a failed run recorded, by component and by wire."""
 
-from __future__ import annotations
-
 from labs.catalog.studio import scenarios
 from labs.catalog.studio.design import Component, Design, Wire
 from labs.catalog.studio.harm import Harm

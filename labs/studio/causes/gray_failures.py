@@ -1,7 +1,5 @@
 """A gray failure: one machine is slow or answers with errors, but passes its health checks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from labs.catalog.studio.design import Component, Wire

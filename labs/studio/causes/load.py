@@ -1,7 +1,5 @@
 """Causes in too much load: for a component, for a rate limiter, or for the workers of a queue."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from labs.catalog.studio.brief import HOSTILE_USERS, JOB

@@ -1,7 +1,5 @@
 """Causes in a design that had nothing to take over from a machine, zone or region."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from msgspec.structs import replace

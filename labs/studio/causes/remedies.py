@@ -1,7 +1,5 @@
 """A suspect, and the changes of a component that give it more capacity."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import msgspec

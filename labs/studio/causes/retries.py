@@ -1,7 +1,5 @@
 """A retry storm: retries that kept a component overloaded."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from math import prod
 

@@ -2,8 +2,6 @@
 command can be stopped and started again.
 """
 
-from __future__ import annotations
-
 import sys
 
 from labs.studio.dealt import pools

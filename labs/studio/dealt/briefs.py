@@ -4,8 +4,6 @@ The loads are chosen so that sizes are clear-cut: the right size has room to spa
 smaller one is overloaded. Otherwise a sound design could pass or fail by the luck of a seed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from labs.catalog.studio.brief import (

@@ -1,7 +1,5 @@
 """The clients whose businesses the dealt briefs are about."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

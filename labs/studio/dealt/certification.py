@@ -5,8 +5,6 @@ without any one of them. The budget leaves less than one small machine beside it
 cannot afford the moves of other briefs as well.
 """
 
-from __future__ import annotations
-
 from itertools import product
 from typing import Any
 

@@ -1,7 +1,5 @@
 """One certified brief of the family."""
 
-from __future__ import annotations
-
 from hashlib import blake2b
 
 import msgspec

@@ -1,7 +1,5 @@
 """The certified briefs for marks and for practice, and dealing from them. No brief is in both."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from functools import cache

@@ -4,8 +4,6 @@ It names no component. Every number comes from the brief's conditions, so the st
 what the judge will test, and what it assumes.
 """
 
-from __future__ import annotations
-
 from labs.catalog.studio.brief import HOURS, Brief
 from labs.parts import pricing
 from labs.studio.dealt import briefs

@@ -1,7 +1,5 @@
 """The six traits of a dealt brief, and the move that each of their values calls for."""
 
-from __future__ import annotations
-
 from itertools import product
 from typing import NamedTuple
 

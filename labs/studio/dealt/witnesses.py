@@ -2,8 +2,6 @@
 brief can be solved.
 """
 
-from __future__ import annotations
-
 from collections.abc import Set
 from itertools import pairwise
 from typing import Any, NamedTuple

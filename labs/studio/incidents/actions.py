@@ -4,8 +4,6 @@ Strict rules allow few changes at a time, and all in one service. Most safeguard
 they are not needed, so without a limit, switching them all on would replace the diagnosis.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Any, Literal
 

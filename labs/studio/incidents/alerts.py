@@ -1,7 +1,5 @@
 """Tests alert rules against the replays of a night: the incident, and the quiet nights."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from labs.studio.incidents.judge import Replay

@@ -4,8 +4,6 @@ at a student's own shop has no file, and `own_shop` plans it.
 A second of the simulation is a minute on the clock of the night.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from functools import cache

@@ -4,8 +4,6 @@ Seeds are drawn at random, so an unfair variant cannot be ruled out. Where an an
 judge therefore replays the reference answer too, and waives the part if that fails as well.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from typing import Any

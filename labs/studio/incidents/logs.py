@@ -3,8 +3,6 @@
 A line begins with its level. INFO is routine, and NOTICE is a change such as a deployment.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator
 

@@ -4,8 +4,6 @@ A student's shop has objectives, so there a late answer counts as an error of th
 job that is stuck in a queue, because its user was told that it would be done.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from typing import Any
 

@@ -4,8 +4,6 @@ The console and the logs name a component by its id, so the night plays on a cop
 which each id is the name that the student gave. Nothing here is marked.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import count

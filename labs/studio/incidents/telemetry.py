@@ -4,8 +4,6 @@ Each attempt of a call is a span, which ends with its reply or with its caller's
 only reads the simulation, so the judge's replays of the same night have the same metrics.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from dataclasses import asdict, dataclass
 from typing import Any, cast

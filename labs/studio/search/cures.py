@@ -1,7 +1,5 @@
 """The judge's remedies, cut down to what somebody on call can do: to change a setting or two."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

@@ -8,8 +8,6 @@ The load rises gradually, so that a fleet can follow it. Faults are aimed at a r
 component with that role has its turn, so a scenario can be replayed on any design.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from msgspec.structs import replace

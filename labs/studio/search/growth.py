@@ -1,7 +1,5 @@
 """How a shop grows when the search finds no night: in its rushes, and in its budget."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from labs.catalog.studio.brief import Brief

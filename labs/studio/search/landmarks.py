@@ -4,8 +4,6 @@ Measuring them takes minutes, so the results are stored in `landmarks.json`, wit
 `python -m labs.studio.search.landmarks [SLUG...]` writes that file anew.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from functools import cache

@@ -4,8 +4,6 @@ The load is bisected on one seed. Another seed can move the result by a step or 
 as "about", and earns no mark.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Callable, Sequence
 from typing import Any

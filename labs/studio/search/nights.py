@@ -10,8 +10,6 @@ The judge's scenarios count only a few seconds. So the console, which plays half
 from the start, confirms the outage, the load and the repair, and it alone tries the mitigations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial

@@ -1,7 +1,5 @@
 """What the site asks of the search for a night, and what it stores to page the student."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Lines of text that keep their formatting when they are cut, because bold text can be a key."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 and runs without Django's setup, so the other actions import what they need themselves.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

@@ -6,8 +6,6 @@ questions. None of them needs a database.
 is imported where it is used.
 """
 
-from __future__ import annotations
-
 import json
 from functools import partial
 from itertools import product

@@ -3,8 +3,6 @@
 Source: draft-ietf-httpbis-rfc6265bis, on the cookie attribute SameSite.
 """
 
-from __future__ import annotations
-
 from labs.catalog.access import cors, signing
 from labs.catalog.access import messages as m
 from labs.catalog.access.calls import Call

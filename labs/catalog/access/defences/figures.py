@@ -1,7 +1,5 @@
 """The trials, each with its scenario and its figure."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 from labs.catalog.access.defences import csrf, ssrf, webhooks, xss

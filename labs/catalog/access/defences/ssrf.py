@@ -1,7 +1,5 @@
 """The shop fetches profile pictures from any public host, but must reach no internal one."""
 
-from __future__ import annotations
-
 from labs.catalog.access import messages as m
 from labs.catalog.access import urls
 from labs.catalog.access.calls import Call

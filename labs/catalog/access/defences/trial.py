@@ -1,7 +1,5 @@
 """A trial sends the same attacks and honest requests through the shop after each move."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Real, forged and copied webhooks meet checks of their signature, their age and their event ID."""
 
-from __future__ import annotations
-
 from labs.catalog.access import messages as m
 from labs.catalog.access import signing
 from labs.catalog.access.calls import Call

@@ -3,8 +3,6 @@
 The sanitiser is a toy for these reviews. No script is ever executed: the parser only reports one.
 """
 
-from __future__ import annotations
-
 import html
 from html.parser import HTMLParser
 

@@ -1,7 +1,5 @@
 """The figures of the experiments."""
 
-from __future__ import annotations
-
 from labs.catalog.access.experiments import intruder, permissions
 from labs.engine.figures import Figure, readout, slider, toggle
 

@@ -4,8 +4,6 @@ An address travels in the body of a response. Each encrypted wire has a session 
 ends already share, and a server knows who calls it. The cryptography lab has those handshakes.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar, NamedTuple
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 The reader is Mallory, and chooses which order she asks for.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar, NamedTuple
 
 from labs.catalog.access import messages as m

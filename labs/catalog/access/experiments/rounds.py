@@ -3,8 +3,6 @@
 The reader's choices are settings, so every node can read them.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar, NamedTuple
 
 from msgspec.structs import replace

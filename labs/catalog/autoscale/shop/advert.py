@@ -3,8 +3,6 @@
 A second stands for a minute, in which a server costs one cent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

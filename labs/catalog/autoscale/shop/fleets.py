@@ -1,7 +1,5 @@
 """Several of the lab's fleets in one run. The ids of a fleet's nodes share a prefix."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ An order passes through all the services. A round begins at the moment of the po
 balancers notice at once. The controllers then start replacements in the other zones.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

@@ -4,8 +4,6 @@ Customers never stop coming. Each update begins with four pods of the old versio
 fixed when it is over, although the fleet goes on.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

@@ -5,8 +5,6 @@ is long enough to find and fix its bug. No release begins once the budget is spe
 not end within the month. Against whole days, replacing a pod takes no time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

@@ -5,8 +5,6 @@ what each has to answer.
 stands apart.
 """
 
-from __future__ import annotations
-
 from labs.catalog.caching.policies.base import Policy
 from labs.catalog.caching.policies.clock import Clock, ClockClear
 from labs.catalog.caching.policies.fifo import Fifo

@@ -5,8 +5,6 @@ A trace has one request a line, `key size`: a key without blanks and the object'
 Empty lines count for nothing.
 """
 
-from __future__ import annotations
-
 import argparse
 import signal
 import sys

@@ -12,8 +12,6 @@ An object larger than the capacity is never admitted. The size of an object that
 came with.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 import msgspec

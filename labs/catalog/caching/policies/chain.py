@@ -5,8 +5,6 @@ oldest, `older[""]` the newest. (A plain dict keeps order too, but finding its f
 longer the more were deleted before it.)
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import msgspec

@@ -11,8 +11,6 @@ bit clear: only who is asked for again is passed.
 Source: Corbató, "A Paging Experiment with the Multics System", MIT Project MAC report 384, 1968.
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from labs.catalog.caching.policies.fifo import Fifo

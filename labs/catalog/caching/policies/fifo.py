@@ -4,8 +4,6 @@ Source: Belady, "A study of replacement algorithms for a virtual-storage compute
 Journal 5(2), 1966.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import msgspec

@@ -8,8 +8,6 @@ policy); Shah, Mitra, Matani, "An O(1) algorithm for implementing the LFU cache 
 2010 (the queues).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from labs.catalog.caching.policies.base import Policy

@@ -4,8 +4,6 @@ Source: Mattson, Gecsei, Slutz, Traiger, "Evaluation techniques for storage hier
 Systems Journal 9(2), 1970.
 """
 
-from __future__ import annotations
-
 from labs.catalog.caching.policies.fifo import Fifo
 
 

@@ -7,8 +7,6 @@ what came and was never asked for again.
 Source: Zhang, Yang, Yue, Vigfusson, Rashmi, "SIEVE is Simpler than LRU", NSDI 2024, algorithm 1.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from labs.catalog.caching.policies.fifo import Fifo

@@ -11,8 +11,6 @@ Algorithms 55(1), 2005; halving: Einziger, Friedman, Manes, "TinyLFU", ACM Trans
 Performance", ESA 2006.
 """
 
-from __future__ import annotations
-
 from zlib import crc32
 
 import msgspec

@@ -8,8 +8,6 @@ Source: the eviction policy `volatile-ttl` of Redis; Jung, Berger, Balakrishnan,
 Internet Caches", INFOCOM 2003.
 """
 
-from __future__ import annotations
-
 from labs.catalog.caching.policies.fifo import Fifo
 
 

@@ -14,8 +14,6 @@ Transactions on Storage 13(4), 2017; segmented LRU: Karedla, Love, Wherry, "Cach
 Improve Disk System Performance", Computer 27(3), 1994.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import chain
 

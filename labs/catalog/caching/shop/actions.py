@@ -1,7 +1,5 @@
 """The reader's moves in the shop's experiments."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from typing import Any

@@ -1,7 +1,5 @@
 """A crowd reads one hot key. Just after it expires, Ana's payment needs the same database."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.caching.config import WHILE_REVALIDATE

@@ -1,7 +1,5 @@
 """The figures of the shop's experiments, whose pictures are their controls."""
 
-from __future__ import annotations
-
 from labs.catalog.caching.config import EXPIRE, INVALIDATE, NONE, WHILE_REVALIDATE
 from labs.catalog.caching.settings import RATE, REFRESH, TTL, WRITES
 from labs.catalog.caching.shop.crowd import CROWDS

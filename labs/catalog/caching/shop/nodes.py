@@ -1,7 +1,5 @@
 """The nodes that the shop's experiments share. None uses chance, so tries can be compared."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from msgspec.structs import replace

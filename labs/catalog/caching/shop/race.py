@@ -4,8 +4,6 @@ Ana reads the database (r) and stores its value in the cache (s). The shop write
 and deletes the cache entry (d). Ben then makes an ordinary read.
 """
 
-from __future__ import annotations
-
 from itertools import permutations
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """A price is cut just after it was cached, and the same customers read it under each TTL."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.caching.config import INVALIDATE, Settings

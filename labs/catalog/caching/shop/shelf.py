@@ -3,8 +3,6 @@
 The optimum evicts the key whose next request is furthest away (Belady's algorithm).
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """The client of each experiment, and the names under which the browser reads their data."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.caching.shop import crowd, race, sale, shelf

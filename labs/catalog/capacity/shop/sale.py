@@ -3,8 +3,6 @@
 The pool has a connection for every worker, so it is never the bottleneck here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

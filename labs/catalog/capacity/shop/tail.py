@@ -4,8 +4,6 @@ The reader divides the workers between the two queues. The division with the low
 not the one with the lowest p99.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar
 

@@ -1,7 +1,5 @@
 """The reader's moves in the bank's figures. They do nothing in a scenario without their nodes."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Customers make one payment at a time, and remember how the last few ended."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import msgspec

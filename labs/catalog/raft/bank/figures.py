@@ -1,7 +1,5 @@
 """The figures in which the picture is the control."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.raft.switches import RULES

@@ -1,7 +1,5 @@
 """The bank's clusters, and the situation in which each figure begins."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

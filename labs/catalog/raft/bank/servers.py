@@ -1,7 +1,5 @@
 """The bank's Raft servers: a base that answers customers, and a subclass for each figure."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.raft.bank.customers import REMEMBERED, Appended, Inquiry, Overwritten

@@ -1,7 +1,5 @@
 """Who can win the next election, and with whose votes (§5.4.1)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from itertools import combinations

@@ -1,7 +1,5 @@
 """The cluster and the moves that the Raft puzzles share. A log is written as its terms: "113"."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """A committed entry is overwritten, because some voters lack the election restriction (§5.4.1)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from itertools import combinations

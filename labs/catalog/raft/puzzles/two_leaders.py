@@ -1,7 +1,5 @@
 """Two leaders in one term, because some servers do not save their votes (figure 2, §5.2)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from itertools import combinations, product

@@ -1,7 +1,5 @@
 """An order that shows a history to be linearizable, without the read that rules it out, if any."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property, partial
 from itertools import permutations

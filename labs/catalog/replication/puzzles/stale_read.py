@@ -1,7 +1,5 @@
 """Stale reads under quorums: too little overlap, a write that is under way, or a lost disk."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import partial

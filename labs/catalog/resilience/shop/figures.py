@@ -1,7 +1,5 @@
 """The figures of the shop's experiments."""
 
-from __future__ import annotations
-
 from labs.catalog.resilience.shop import outage, split, wall
 from labs.engine.figures import Figure, readout, slider, toggle
 

@@ -4,8 +4,6 @@ Pages and orders share the gateway's workers, but only orders call payment. In e
 has the same glitches, for which a breaker should stay closed, and the same outage.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

@@ -4,8 +4,6 @@ Each module is a node. Those in one process call each other without delay and cr
 a call to another process crosses the network and can fail. Every change replays the customers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any, ClassVar, NamedTuple

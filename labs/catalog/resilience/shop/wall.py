@@ -4,8 +4,6 @@ Pages call the reviews, which become slow in every round, and orders call paymen
 no queue, so it refuses a request whose pool is full. Every move of the wall replays the customers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any, ClassVar

@@ -1,7 +1,5 @@
 """The parts that the experiments share."""
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Callable
 from typing import Any

@@ -1,7 +1,5 @@
 """Nine cats on three of four shards. The reader makes one famous, moves it and replicates it."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.sharding.client import ShardingClient

@@ -4,8 +4,6 @@ The hashes are small and evenly spaced, so that a reader can check where each ro
 picture numbers the servers from 0, like the remainders, so its server 3 is the node s4.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 

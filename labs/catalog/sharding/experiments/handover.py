@@ -6,8 +6,6 @@ that the rows have arrived, so the reader's plan decides what is lost. After the
 client reads every account to find out. In a move by hand, the reader takes each step instead.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from labs.catalog.sharding.client import ShardingClient

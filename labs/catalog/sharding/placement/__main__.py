@@ -7,8 +7,6 @@ one a line, in the order of the keys. Exit 2 with a sentence where an argument o
 bounds.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Callable, Iterable

@@ -1,7 +1,5 @@
 """Keys and names as 64-bit integers, the same on every machine and under every PYTHONHASHSEED."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from labs.engine.rng import GAMMA, MASK, mix, seed_of

@@ -4,8 +4,6 @@ Source: John Lamping and Eric Veach, "A Fast, Minimal Memory, Consistent Hash Al
 arXiv:1406.2294, 2014, figure 1.
 """
 
-from __future__ import annotations
-
 MULTIPLIER = 2862933555777941757  # of the paper's linear congruential generator
 MASK = 0xFFFFFFFFFFFFFFFF
 

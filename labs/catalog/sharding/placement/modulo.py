@@ -2,8 +2,6 @@
 number changes.
 """
 
-from __future__ import annotations
-
 
 def modulo(key: int, buckets: int) -> int:
     return key % buckets

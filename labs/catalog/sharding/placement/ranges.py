@@ -5,8 +5,6 @@ A border `(start, name)` says: from `start` on, in alphabetical order, keys belo
 the next border.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from itertools import pairwise
 

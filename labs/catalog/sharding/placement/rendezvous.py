@@ -8,8 +8,6 @@ Source: David G. Thaler and Chinya V. Ravishankar, "Using Name-Based Mappings to
 Rates", IEEE/ACM Transactions on Networking 6(1), 1998.
 """
 
-from __future__ import annotations
-
 from labs.catalog.sharding.placement.hashing import key64, nth64
 from labs.engine.rng import mix
 

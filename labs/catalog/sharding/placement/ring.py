@@ -8,8 +8,6 @@ Sources: David Karger et al., "Consistent Hashing and Random Trees", STOC 1997; 
 al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007, section 4.2 (virtual nodes).
 """
 
-from __future__ import annotations
-
 from labs.catalog.sharding.placement.hashing import key64, nth64
 from labs.engine import placement
 from labs.engine.rng import mix

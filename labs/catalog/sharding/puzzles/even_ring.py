@@ -1,7 +1,5 @@
 """The fewest virtual nodes with which a new shard evens out a ring."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A confirmed payment is lost while its shard moves, because the runbook has a gap."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import partial

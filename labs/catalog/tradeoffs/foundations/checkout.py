@@ -4,8 +4,6 @@ A call needs its service to be up, and makes the customer wait. A queued job is 
 is acknowledged, but a refusal then comes after the confirmation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

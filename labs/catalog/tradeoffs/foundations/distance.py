@@ -4,8 +4,6 @@ A page takes three round trips, and copying a write to the replica takes one. Th
 measured latencies of `labs.engine.regions`, and the servers answer at once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any, ClassVar, NamedTuple

@@ -1,7 +1,5 @@
 """The figures of these experiments, and the challenge that is played in the first."""
 
-from __future__ import annotations
-
 from labs.catalog.tradeoffs.figures import score
 from labs.catalog.tradeoffs.foundations.fleet import SIZES, RushExperiment
 from labs.catalog.tradeoffs.foundations.moves import BAD_DAY, QUOTAS, SERVERS, SIZE

@@ -4,8 +4,6 @@ The customers' balancer knows the servers only by their heartbeats. The traffic 
 fleet is scored by its latest answers, once it has been unchanged for a while.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar
 

@@ -4,8 +4,6 @@ They begin at opposite ends of the shelf, and each stops at its quota. Quotas th
 stock divide it, so that the servers need no messages to stay correct.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, ClassVar, NamedTuple
 

@@ -1,7 +1,5 @@
 """The reader's settings and moves in these experiments."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

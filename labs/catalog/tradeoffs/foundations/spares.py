@@ -4,8 +4,6 @@ If a machine does not answer, the order tries its spare. Without one the order i
 service is optional. On the bad day, each main machine is silent for some hours.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from itertools import pairwise
 from typing import Any, ClassVar, NamedTuple

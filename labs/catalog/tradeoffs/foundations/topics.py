@@ -1,7 +1,5 @@
 """The entries that these experiments add to the lab's tables."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.catalog.tradeoffs.foundations import checkout, distance, fleet, lamps, spares

@@ -1,7 +1,5 @@
 """The fewest changes with which a careless two-phase commit survives three schedules."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import lru_cache, partial

@@ -1,7 +1,5 @@
 """Write skew under snapshot isolation, around the conflicts that the database does detect."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import count, permutations

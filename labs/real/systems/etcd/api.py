@@ -1,7 +1,5 @@
 """etcd's v3 API through its JSON gateway, which needs no gRPC library. Bytes travel as base64."""
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import json

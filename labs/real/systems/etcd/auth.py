@@ -4,8 +4,6 @@ The token is a JWT, which a member verifies by itself. etcd's default tokens are
 and kept in memory, so a restarted member would forget them, and a login needs a quorum.
 """
 
-from __future__ import annotations
-
 import secrets
 
 from labs.real import limits

@@ -1,7 +1,5 @@
 """What a student can be asked to make happen on etcd."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 from labs.engine.events import Event, LinksEvent, NodeEvent, NoteEvent

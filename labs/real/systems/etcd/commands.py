@@ -1,7 +1,5 @@
 """Which of etcdctl's commands and options the console accepts, and how a line is read."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from labs.real.console import words_of

@@ -1,7 +1,5 @@
 """The console: carries out etcdctl's commands with requests to etcd's JSON gateway."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Awaitable

@@ -3,8 +3,6 @@
 The gateway leaves out every field that is zero, and writes 64-bit numbers as strings.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Iterator, Mapping, Sequence

@@ -4,8 +4,6 @@ A request for a range is an operation on each key in it that was ever put. Both 
 transaction are invoked, and the one that was not taken fails with the value NOT_TAKEN.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Iterator, Sequence
 
 from labs.real.errors import CommandError

@@ -1,7 +1,5 @@
 """The etcd lab."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.definition import Arg, Scenario

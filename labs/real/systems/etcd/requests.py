@@ -1,7 +1,5 @@
 """Turns put, get and del into requests of the key-value API, alone or in a transaction."""
 
-from __future__ import annotations
-
 import base64
 import re
 from dataclasses import dataclass, field

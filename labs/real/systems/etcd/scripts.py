@@ -1,7 +1,5 @@
 """The scripted scenarios. Those of the figures follow the guides in lesson 8.5."""
 
-from __future__ import annotations
-
 import asyncio
 
 from labs.real.cluster import Cluster

@@ -2,8 +2,6 @@
 does not tell a candidate from a follower.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 import secrets

@@ -9,8 +9,6 @@ A member opens two streams to each peer, and the messages come back in the chunk
 While a stream is down, each message is the body of a `POST /raft`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

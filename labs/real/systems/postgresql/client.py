@@ -5,8 +5,6 @@ Every statement uses the extended query protocol, in which the server refuses a 
 more than one statement. See "Frontend/Backend Protocol" in PostgreSQL's manual.
 """
 
-from __future__ import annotations
-
 import asyncio
 import struct
 from contextlib import closing

@@ -2,8 +2,6 @@
 goals only have to read notes.
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 from labs.engine.checkers import Invariant, Violation

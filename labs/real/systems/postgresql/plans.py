@@ -1,7 +1,5 @@
 """Reads the plans that `EXPLAIN (FORMAT JSON)` prints."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

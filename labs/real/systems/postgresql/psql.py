@@ -4,8 +4,6 @@ The console checks each statement and sends it itself, so the lab sees every res
 then prints that result. The queries of a describing command take the same way to the server.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 import time

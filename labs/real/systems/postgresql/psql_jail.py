@@ -5,8 +5,6 @@ nor a server. The only thing that it can connect to is this module, which plays 
 the console answer each query. SQL reaches psql as the argument of -c, which it sends on unread.
 """
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from collections.abc import Awaitable, Callable, Sequence

@@ -4,8 +4,6 @@ The role `postgres` must never read a relation that a student can own, because a
 would run the student's expressions with its rights. Use the role `student` for those.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping
 from contextlib import closing, suppress

@@ -4,8 +4,6 @@ A statement is judged by how it begins, and the server runs only one statement f
 we split a line differently from the server, the result is an error and not a way around the list.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from difflib import get_close_matches

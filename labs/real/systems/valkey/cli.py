@@ -1,7 +1,5 @@
 """A console that behaves like valkey-cli. It sends only the commands that its lab names."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import closing, suppress
 from typing import TYPE_CHECKING, Any, ClassVar

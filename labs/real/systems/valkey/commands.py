@@ -2,8 +2,6 @@
 ACL of the console's user.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass

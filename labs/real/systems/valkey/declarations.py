@@ -1,7 +1,5 @@
 """Short forms for what all three labs declare."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 

@@ -2,8 +2,6 @@
 acknowledged to it, and reports here what it no longer finds.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from labs.engine.checkers import Invariant, Violation

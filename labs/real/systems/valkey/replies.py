@@ -1,7 +1,5 @@
 """Prints replies as valkey-cli does in a terminal."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

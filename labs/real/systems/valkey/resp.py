@@ -2,8 +2,6 @@
 its depth are bounded.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from collections.abc import Sequence

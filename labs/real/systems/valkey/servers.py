@@ -4,8 +4,6 @@ The user `default` may do everything, and has a password that is made for each c
 shown. The console logs in as `student`, who may run only the commands that the console knows.
 """
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from collections.abc import Iterable, Sequence

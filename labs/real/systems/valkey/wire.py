@@ -7,8 +7,6 @@ snapshot, and then streams its writes. The cluster bus is binary, and each messa
 Only the commands named here are shown, so the password in `AUTH` never is.
 """
 
-from __future__ import annotations
-
 import struct
 import time
 from collections.abc import Iterator

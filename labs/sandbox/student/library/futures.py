@@ -1,7 +1,5 @@
 """What `await` waits for. There is no asyncio: virtual time needs no selector and no threads."""
 
-from __future__ import annotations
-
 from labs.sandbox.student.library.messages import Error
 
 TYPE_CHECKING = False

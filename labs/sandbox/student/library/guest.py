@@ -3,8 +3,6 @@
 Nothing here is a guard. A node that undoes it only makes its own runs unrepeatable.
 """
 
-from __future__ import annotations
-
 import _random
 import io
 import os

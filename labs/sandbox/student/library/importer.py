@@ -1,7 +1,5 @@
 """Lets a solution import its other files, which exist only in memory."""
 
-from __future__ import annotations
-
 from importlib.machinery import ModuleSpec
 from types import CodeType, ModuleType
 

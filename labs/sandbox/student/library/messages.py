@@ -1,7 +1,5 @@
 """Messages and errors, with the fields and codes of Maelstrom's protocol."""
 
-from __future__ import annotations
-
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any

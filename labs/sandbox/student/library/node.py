@@ -1,7 +1,5 @@
 """The object `node` of a student's source. `interface.md` is its manual."""
 
-from __future__ import annotations
-
 import json
 
 from labs.sandbox.student.library.futures import Future, Quorum, Task

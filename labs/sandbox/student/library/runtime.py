@@ -9,8 +9,6 @@ engine, which owns the time, the network and the disk, so the same inputs always
 effects. If the step raises an exception, its effects are discarded and the node has crashed.
 """
 
-from __future__ import annotations
-
 import builtins
 import io
 import json

@@ -4,8 +4,6 @@ The main file comes first, and each other file follows a heading with its path. 
 through the whole text, as in the site's editor, and `locate_line` converts them for messages.
 """
 
-from __future__ import annotations
-
 MAIN = "node.py"
 HEADING = "# ==== Next file: "
 

@@ -1,7 +1,5 @@
 """Tracebacks that show the student's own lines and none of the library's."""
 
-from __future__ import annotations
-
 from labs.sandbox.student.library.source_files import MAIN, locate_line
 
 FILE = MAIN  # under which all files are compiled

@@ -2,8 +2,6 @@
 the lines of the source that ran and the variables that changed. `student/tracing.py` reads it.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from itertools import islice

@@ -4,8 +4,6 @@ Only exact built-in types and the fields of the node's own classes are read, so 
 other method of the node runs. Anything else is shown by the name of its type.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from enum import Enum
 from itertools import islice

@@ -2,8 +2,6 @@
 need one name their replacement. Everything else is the real module's.
 """
 
-from __future__ import annotations
-
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any

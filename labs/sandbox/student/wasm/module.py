@@ -8,8 +8,6 @@ its jails, the jail of a node that has ended serves the next one. The node itsel
 WebAssembly instance, which has nothing left of the one before.
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import contextmanager

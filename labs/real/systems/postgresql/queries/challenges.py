@@ -1,7 +1,5 @@
 """What a student can be asked to do to the shop's pages. All marks count buffers."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 from labs.engine.events import NoteEvent

@@ -1,7 +1,5 @@
 """The lab on indexes and query plans."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from labs.engine.definition import Scenario

@@ -4,8 +4,6 @@ The shared buffers are emptied before the query, so what they hold afterwards is
 A read runs once before that, because a first run also reads the catalogue and each index's header.
 """
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The pages of the shop. A student may rewrite the first query of each, and change the schema."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 SIZES = {"customer": 10_000, "orders": 100_000, "review": 10_000}

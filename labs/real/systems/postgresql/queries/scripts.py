@@ -1,7 +1,5 @@
 """The scripted scenarios follow the guides in lesson 8.3. The figures offer the same lines."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from labs.real.scripts import Operator, Script

@@ -1,7 +1,5 @@
 """Loads the shop's page, and again whenever the student has changed something."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Mapping

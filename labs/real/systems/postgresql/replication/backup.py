@@ -2,8 +2,6 @@
 WAL with pg_receivewal, because `archive_command` and `restore_command` need a shell.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The guarantees of the replication lab, and what a student can be asked to make happen."""
 
-from __future__ import annotations
-
 from labs.engine.events import Event, LinksEvent, NoteEvent, OperationEvent
 from labs.engine.goals import Challenge
 from labs.engine.process import UP

@@ -1,7 +1,5 @@
 """The console of the replication lab notices which server has committed a write."""
 
-from __future__ import annotations
-
 import re
 
 from labs.real.errors import CommandError, WrongNode

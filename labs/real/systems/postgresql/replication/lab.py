@@ -1,7 +1,5 @@
 """The lab on PostgreSQL's replication."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

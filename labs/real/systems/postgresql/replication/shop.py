@@ -1,7 +1,5 @@
 """The client of the replication lab. It commits numbered orders, one after another."""
 
-from __future__ import annotations
-
 import asyncio
 from itertools import groupby
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Starts and observes the servers, and carries out what an operator would do to them."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 from collections.abc import AsyncIterator, Mapping

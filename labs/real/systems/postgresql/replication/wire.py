@@ -4,8 +4,6 @@ See "Streaming Replication Protocol" in PostgreSQL's manual, and `access/xlogrec
 `access/xlog_internal.h` in its source. The protocol is big-endian, and the WAL little-endian.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 

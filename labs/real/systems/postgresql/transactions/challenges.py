@@ -1,7 +1,5 @@
 """The guarantees of the transactions lab, and what a student can be asked to make happen."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.events import NoteEvent

@@ -1,7 +1,5 @@
 """The scripted scenarios. Those of the figures follow the guides in lesson 8.3."""
 
-from __future__ import annotations
-
 from labs.real.scripts import Operator, Script
 from labs.real.systems.postgresql.transactions.system import PEOPLE, SERVER
 

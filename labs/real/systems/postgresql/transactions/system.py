@@ -1,7 +1,5 @@
 """Observes the two sessions and their rows, and recognises the lesson's anomalies."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections import Counter

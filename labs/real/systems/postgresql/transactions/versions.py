@@ -1,7 +1,5 @@
 """Reads every version of every row from the tables' blocks, even those that no snapshot sees."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from labs.real.systems.postgresql.client import Session

@@ -1,7 +1,5 @@
 """The lab on Valkey as a cache."""
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """The scripted scenarios, which follow the guides in lesson 8.9."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

@@ -4,8 +4,6 @@ Product n is read in proportion to 1/n (Zipf). The probe uses KEYS, which neithe
 nor changes the order of eviction.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import random

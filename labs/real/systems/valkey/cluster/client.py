@@ -5,8 +5,6 @@ one request. After an error it looks the owner up again. Every write raises a ke
 primary that returns a lower value has lost a write.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """The lab on Valkey Cluster."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Hash slots, the shards that own them at first, and the keys of the lab's client."""
 
-from __future__ import annotations
-
 from binascii import crc_hqx
 from itertools import count, islice
 

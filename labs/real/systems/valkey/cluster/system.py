@@ -1,7 +1,5 @@
 """Starts Valkey Cluster, observes it, and moves slots as `valkey-cli --cluster reshard` does."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections import defaultdict, deque

@@ -1,7 +1,5 @@
 """The lab on Valkey with Sentinel."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from labs.engine.figures import Figure, Number, Option

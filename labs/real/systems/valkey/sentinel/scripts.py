@@ -1,7 +1,5 @@
 """The scripted scenarios. Those of the figures follow the guides in lessons 8.3 and 8.6."""
 
-from __future__ import annotations
-
 from labs.real.scripts import Operator, Script
 from labs.real.systems.valkey.sentinel.system import is_settled
 

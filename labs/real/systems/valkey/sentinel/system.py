@@ -4,8 +4,6 @@ The client writes to the primary that the Sentinels name in their newest epoch. 
 primary also reads back all acknowledged orders, which is how a lost write is found.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import re

@@ -4,8 +4,6 @@ Three destinations are not on the network, and take a message within the same st
 `init` and `topology` at every start, `disk` takes what the node saves, and `player` what it shows.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

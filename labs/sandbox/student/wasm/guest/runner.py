@@ -6,8 +6,6 @@ node's only timer. An input of the kind `start` ends the module that is running 
 life, possibly of another node.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from base64 import b64decode

@@ -9,8 +9,6 @@ something has happened. Standard input is declared non-blocking, because Go woul
 goroutines while one of them reads.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable
 from random import Random
