@@ -4,7 +4,7 @@ import os
 
 import pytest
 
-from academy.operations.testing.pytest_tiers import MAIN_LABS
+MAIN_LABS = {"raft", "sharding", "caching"}
 
 
 def repeats(usually, in_soak):

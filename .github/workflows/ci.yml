@@ -1,4 +1,4 @@
-# Runs the stages of .ci/run side by side and without a budget, and the full tier every night.
+# Runs the stages of .ci/run side by side, and the full tier every night.
 # Untried: it has never run on GitHub.
 name: CI
 
@@ -52,7 +52,7 @@ jobs:
           PART: ${{ matrix.part }}
         run: |
           chmod o+x "$HOME"
-          sudo env "PATH=$PATH" CHROMIUM=/usr/bin/google-chrome ACADEMY_CI_MINUTES= \
+          sudo env "PATH=$PATH" CHROMIUM=/usr/bin/google-chrome \
             .ci/run "$STAGE" ${PART:+"--part=$PART"}
 
   full:

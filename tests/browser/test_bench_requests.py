@@ -29,7 +29,7 @@ def assert_same_files(student, paths):
     assert len(files ^ student.cached) <= len(files) / 5, files ^ student.cached
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_simulated_student_writes_a_quiz_as_a_browser_does(alice, live_site, scheduled):
     paths, sent = record_paths(alice), set()
     begin(alice, live_site)
@@ -61,7 +61,7 @@ def test_a_simulated_student_writes_a_quiz_as_a_browser_does(alice, live_site, s
     assert_same_files(student, paths)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_simulated_student_follows_the_import_map_of_a_lesson(page, live_site):
     paths, student = record_paths(page), BrowsingStudent(live_site, [], 0, Ledger())
     page.goto(f"{live_site}/lessons/8.5/page/election/")

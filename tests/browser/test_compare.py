@@ -69,7 +69,7 @@ def lab(page, live_site):
     assert said == []
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_with_the_mouse(lab):
     page = lab
     # Act, watch on, scrub back, act in the past.

@@ -40,7 +40,6 @@ def editor(ines, live_site):
     return ines
 
 
-@pytest.mark.budgeted
 def test_the_preview_follows_the_typing_and_its_lab_runs_on(editor):
     preview = editor.frame_locator("iframe[name=preview]")
     lab = preview.locator("lab-run").first
@@ -89,7 +88,7 @@ def test_a_text_that_is_too_large_stays_in_the_editor(editor):
     assert editor.evaluate(f"{ACE}.getValue().length") > 300_000
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_text_is_formatted_completed_and_filled_from_forms(new_lesson):
     page, preview = new_lesson, new_lesson.frame_locator("iframe[name=preview]")
     toolbar, help = page.locator(".editor-toolbar"), page.locator(".editor-help")
@@ -223,7 +222,7 @@ def write_the_lesson(page, live_site):
     expect(page.get_by_text("Revision 1 is published.")).to_be_visible()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_lesson_is_made_without_markup_published_and_taken(ines, live_site, django_user_model):
     page = ines
     page.set_viewport_size({"width": 1440, "height": 900})
@@ -293,7 +292,7 @@ def test_a_recording_with_chosen_controls_becomes_a_challenge(new_lesson):
     assert "1. Make requests fail. {see: slow or set_rule then errors > 1}" in text
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_diagram_is_drawn_as_it_is_typed_and_an_error_names_its_line(new_lesson):
     dialog = insert(new_lesson, "Diagram…")
     expect(dialog.get_by_role("img", name="Sequence diagram")).to_be_visible(timeout=WAIT_MS)

@@ -12,7 +12,6 @@ from tests.held_reader import converting_children, hold_documents, wait_for_ever
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
-@pytest.mark.budgeted
 def test_a_conversion_shows_its_progress_and_can_be_cancelled(
     new_lesson,
     monkeypatch,

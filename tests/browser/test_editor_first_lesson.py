@@ -58,7 +58,7 @@ def insert_questions(author, page):
     author.click(dialog, "Save")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_first_lesson_reaches_a_class_in_twenty_actions(page, live_site):
     publish_small_bank()
     ines = User.objects.create_user("ines", is_staff=True, is_superuser=True)

@@ -250,7 +250,7 @@ def test_blocks_are_cut_pasted_dropped_and_inserted_offline(ines, live_site, les
     has_text(ines, "[^a]: Zab.\n[^a-2]: Paxos.")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_each_remedy_removes_its_problem(ines, live_site, lesson):
     revisions.take_file('---\nid: "9.2"\ntitle: T\n---\n# T\n\n[Count](lesson:9.1#one)\n')
     quiz = LESSON[LESSON.index("::::{quiz}") : LESSON.index("## Two")].replace(
@@ -289,7 +289,7 @@ def test_an_author_chooses_between_two_readable_versions(ines, live_site, lesson
     assert lesson.published.source == reword("Read", "six")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_publishing_waits_for_a_puzzle_and_goes_on(ines, live_site, lesson, monkeypatch):
     waiting = [labs.report_pending]
     trials = "lessons.questions.trials"

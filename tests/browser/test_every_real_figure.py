@@ -19,7 +19,6 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 WIDTHS = {1440: "light", 768: "dark", 390: "light"}
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(("slug", "figure"), FOR_EACH_PICTURE)
 def test_a_figure_draws_its_recording(page, served, slug, figure):
     errors = []

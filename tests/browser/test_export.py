@@ -76,7 +76,7 @@ def stop_at(page, moment_s):
     scrub(page, moment_s)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_reader_of_a_dark_page_takes_a_light_picture_a_film_and_a_link(reader, served):
     address = f"{served}/labs/caching/?figure=eviction"
     reader.goto(address)

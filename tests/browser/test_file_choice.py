@@ -21,7 +21,7 @@ def find_choice(page):
     return dialog
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_new_lesson_has_the_ticked_files_in_the_chosen_order(ines, live_site):
     ines.goto(f"{live_site}/admin/lessons/lesson/add/")
     ines.get_by_label("Lesson file").set_input_files(ARCHIVE)

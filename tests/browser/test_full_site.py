@@ -16,7 +16,6 @@ def run(django_user_model):
     return runs.create(django_user_model.objects.create_user("alice"), "raft", "steady")
 
 
-@pytest.mark.budgeted
 def test_a_student_waits_in_the_queue_and_the_lab_goes_on_by_itself(
     new_context, live_site, run, settings, monkeypatch, eventually
 ):
@@ -42,7 +41,7 @@ def test_a_student_waits_in_the_queue_and_the_lab_goes_on_by_itself(
     expect(banner).to_be_hidden()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_player_goes_on_whose_next_chunks_have_left_the_stream(page, live_site, run, monkeypatch):
     log_in(page, live_site, run.owner)
     page.goto(f"{live_site}/runs/{run.pk}/")

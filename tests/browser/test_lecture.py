@@ -30,7 +30,6 @@ def sees_the_same(student, presenter):
     )
 
 
-@pytest.mark.budgeted
 def test_a_student_follows_branches_off_and_comes_back(live_site, page, new_context):
     lecture, ines, alice, _ = lecture_with_people()
     presenter, student, errors = page, new_context().new_page(), []
@@ -72,7 +71,6 @@ def test_a_student_follows_branches_off_and_comes_back(live_site, page, new_cont
     assert errors == []
 
 
-@pytest.mark.budgeted
 def test_the_class_answers_a_drawn_question(live_site, page, new_context):
     lecture, ines, alice, _ = lecture_with_people()
     presenter, student = page, new_context(viewport={"width": 390, "height": 800}).new_page()
@@ -92,7 +90,7 @@ def test_the_class_answers_a_drawn_question(live_site, page, new_context):
     expect(student.locator(".lecture-poll")).to_have_count(0, timeout=ANSWER_MS)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_clicker_takes_the_class_through_a_page(live_site, page, new_context):
     revisions.take_file(LESSON)
     lecture, ines, alice, _ = lecture_with_people()

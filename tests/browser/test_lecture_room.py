@@ -58,7 +58,7 @@ def room(live_site, page, new_context):
     assert room.errors == []
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_room_predicts_votes_again_and_sees_the_figure_answer(room):
     room.press("3")
     room.press("Enter", "open")
@@ -90,7 +90,7 @@ def test_the_room_predicts_votes_again_and_sees_the_figure_answer(room):
     room.press("PageUp", "again")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_one_key_asks_an_unplanned_question_and_the_notes_can_restore_full_screen(room):
     room.press("f")
     room.projector.wait_for_function("() => document.fullscreenElement")

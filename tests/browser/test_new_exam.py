@@ -16,7 +16,6 @@ from tests.web.learning.small_course import make_route
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
-@pytest.mark.budgeted
 def test_a_midterm_is_set_from_the_plan(page, live_site):
     publish_small_bank()
     school = members.open_class(User.objects.create_superuser("ines"), SchoolClass(name="Systems"))

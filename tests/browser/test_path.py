@@ -22,7 +22,7 @@ def submit_blank(page):
     expect(page.locator(".mark-line .mark")).to_be_visible(timeout=60_000)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_story_on_the_home_page_ends_at_the_first_step(page, live_site):
     page.set_viewport_size({"width": 390, "height": 664})
     page.goto(live_site)

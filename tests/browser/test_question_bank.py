@@ -18,7 +18,6 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SLOW_MS = 30_000
 
 
-@pytest.mark.budgeted
 def test_a_question_with_variants_is_written_tried_and_edited(page, live_site):
     log_in(page, live_site, User.objects.create_user("ines", is_staff=True, is_superuser=True))
     page.goto(f"{live_site}/bank/")
@@ -51,7 +50,7 @@ def test_a_question_with_variants_is_written_tried_and_edited(page, live_site):
     expect(page.get_by_text("Version 2 (current)")).to_be_visible(timeout=SLOW_MS)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_quiz_is_made_from_the_bank_without_writing_a_question(page, live_site):
     publish_small_bank()
     lesson, _ = revisions.take_file('---\nid: "9.4"\ntitle: Sums\n---\n# Sums\n\n## One\n\nText.\n')

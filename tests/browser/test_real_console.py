@@ -11,7 +11,6 @@ from tests.lab_page import log_in
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
-@pytest.mark.budgeted
 @pytest.mark.needs("bubblewrap")
 def test_a_student_completes_recalls_and_stops_commands(page, live_site, django_user_model):
     errors = []

@@ -32,7 +32,7 @@ def open_guide(page, site):
     return lab, lab.locator(".guide-strip")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_a_student_follows_the_guide_and_keeps_the_recording(page, live_site, django_user_model):
     errors = []
@@ -169,7 +169,7 @@ def test_a_guide_sees_an_election_that_happens_during_a_reload(page, live_site, 
     expect(guide).to_have_attribute("data-waiting", "3")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_in_the_queue_a_student_cannot_act_and_can_leave(
     page, live_site, django_user_model, monkeypatch
 ):

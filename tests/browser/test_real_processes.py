@@ -28,7 +28,6 @@ def start_and_crash(page, clock):
     return process
 
 
-@pytest.mark.budgeted
 def test_a_crash_kills_a_process_in_virtual_and_in_wall_clock_time(page, live_site):
     errors = []
     page.on("pageerror", lambda error: errors.append(str(error)))
@@ -49,7 +48,7 @@ def test_a_crash_kills_a_process_in_virtual_and_in_wall_clock_time(page, live_si
     assert errors == []
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_without_a_worker_the_page_says_why_and_offers_the_simulator(
     page, live_site, django_user_model, monkeypatch
 ):

@@ -17,7 +17,6 @@ def choose(page, entry):
     page.get_by_role("button", name=entry).click()
 
 
-@pytest.mark.budgeted
 def test_a_page_is_added_skipped_and_put_back(page, live_site):
     ines = User.objects.create_user("ines", is_staff=True, is_superuser=True)
     school, _ = (members.open_class(ines, SchoolClass(name=name)) for name in ("Systems", "Newer"))

@@ -37,7 +37,6 @@ def lesson(page, live_site):
     assert said == []
 
 
-@pytest.mark.budgeted
 def test_a_page_loads_the_bundle_instead_of_its_modules(lesson):
     player(lesson, "void p.openWorkbench()")  # which imports from the bundle
     expect(lesson.locator("lab-run.whole")).to_be_visible()
@@ -46,7 +45,7 @@ def test_a_page_loads_the_bundle_instead_of_its_modules(lesson):
     assert bundles.SCRIPT in names and not names & bundles.list_modules()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_large_poster_is_fetched_and_shown_without_a_run(page, live_site, monkeypatch):
     monkeypatch.setattr(embeds, "INLINE_POSTER_BYTES_MAX", 0)
     html = page.goto(live_site + address_of("8.5", "lab-raft-first")).text()

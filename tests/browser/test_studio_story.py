@@ -163,7 +163,7 @@ def test_the_shop_is_solved_on_a_phone_by_roles_and_names_alone(new_context, liv
     page.wait_for_function("() => heard.join().includes('Service: partly down')", **JUDGED)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_board_of_a_failed_run_says_what_split_brain_did_to_the_customers(page, live_site):
     page.goto(f"{live_site}/studio/briefs/bank/")
     expect(page.get_by_role("heading", name="What is not judged")).to_be_visible()

@@ -26,7 +26,7 @@ def at(page, live_site):
     return go
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_resting_pointer_shows_it_and_a_leaving_one_takes_it_away(at):
     page = at()
     box = page.locator(".term-box")
@@ -70,7 +70,7 @@ def test_every_definition_fits_a_narrow_screen_beside_its_term(at):
         assert place["y"] + place["height"] <= 640
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_first_tap_shows_it_and_the_box_leads_on(browser, live_site):
     context = browser.new_context(
         has_touch=True, is_mobile=True, viewport={"width": 390, "height": 800}

@@ -247,7 +247,7 @@ LONG = repeats(20_000, 100_000)  # operations
 
 # The steps are several times what is needed: a history that takes more has met a search that lost
 # its way.
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("processes", "values", "functions", "crashes_percent"),
     [
@@ -263,7 +263,6 @@ def test_a_long_history_is_checked(processes, values, functions, crashes_percent
     assert check_history(operations, budget=Budget(steps=10 * LONG)).kind == "linearizable"
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("processes", [5, 20])
 def test_one_wrong_read_in_a_long_history_is_found(processes):
     operations, wrong = with_a_wrong_read(played(7, LONG, processes), 77)
@@ -272,7 +271,7 @@ def test_one_wrong_read_in_a_long_history_is_found(processes):
     assert verdict.operations == (wrong,)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_one_stale_read_among_a_hundred_thousand_operations_is_found_and_shown_small():
     operations = played(7, 100_000, 5, 10**9, ("read", "write"))
     old = next(o for o in operations if o.f == "write" and o.invoked > 1000)
@@ -284,7 +283,6 @@ def test_one_stale_read_among_a_hundred_thousand_operations_is_found_and_shown_s
     assert len(verdict.operations) <= 4
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("seed", range(20))
 def test_a_hundred_operations_with_crashed_clients_are_decided_both_ways(seed):
     operations = played(seed, 100, 10, crashes_percent=3)

@@ -55,7 +55,6 @@ def test_json_gives_one_event_a_line_with_kind_seq_and_time():
     assert all(0 <= row["t_us"] < 1_000_000 for row in rows)
 
 
-@pytest.mark.budgeted
 def test_the_list_is_the_catalogue_as_json():
     listed = {lab["slug"]: lab for lab in json.loads(catalog("--list").stdout)}
     assert tuple(listed) == slugs()
@@ -63,7 +62,6 @@ def test_the_list_is_the_catalogue_as_json():
     assert {"nodes", "latency_ms"} <= {p["name"] for p in raft["parameters"]}
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("args", "words"),
     [
@@ -83,7 +81,6 @@ def test_nonsense_gets_one_sentence_and_exit_code_2(args, words):
     assert "Traceback" not in result.stderr
 
 
-@pytest.mark.budgeted
 def test_a_script_is_played_and_the_run_can_be_dumped(tmp_path):
     script, saved = tmp_path / "script.json", tmp_path / "run.bin"
     script.write_text(
@@ -102,7 +99,6 @@ def test_a_script_is_played_and_the_run_can_be_dumped(tmp_path):
     assert load(find("raft"), saved.read_bytes()).frontier_us == 4_000_000
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("text", "words"),
     [

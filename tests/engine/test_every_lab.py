@@ -212,7 +212,6 @@ def check_schema(lab, chunk):
     assert json.loads(chunk.frame(3))["revision"] == 3
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("slug", LABS)
 def test_every_scenario_gives_events_of_the_schema_within_the_limits(slug):
     for scenario in find(slug).scenarios:
@@ -221,7 +220,6 @@ def test_every_scenario_gives_events_of_the_schema_within_the_limits(slug):
         assert not errors, f"A handler raised an exception. {errors[0]}"
 
 
-@pytest.mark.budgeted
 @each("scenario", lambda slug: find(slug).scenarios, CONTRACTS, sampled=True)
 def test_a_scenario_breaks_only_what_it_is_about(slug, scenario):
     contract = CONTRACTS[slug]
@@ -299,7 +297,6 @@ def play_clean(slug, trial):
 each_switch = each("switch", lambda slug: find(slug).switches)
 
 
-@pytest.mark.budgeted
 @each_switch
 def test_without_a_rule_that_can_be_turned_off_its_checker_fires(slug, switch):
     played = play(
@@ -316,13 +313,11 @@ def test_without_a_rule_that_can_be_turned_off_its_checker_fires(slug, switch):
     assert not played.notes("failed")
 
 
-@pytest.mark.budgeted
 @each_switch
 def test_with_the_rule_the_same_run_keeps_every_promise(slug, switch):
     play_clean(slug, Trial(switch.until_us / S, switch.script, switch.parameters, switch.seed))
 
 
-@pytest.mark.budgeted
 @each("mutant", lambda slug: CONTRACTS[slug].mutants, CONTRACTS, sampled=True)
 def test_a_named_checker_catches_a_mutant_in_a_run_that_is_clean_without_it(
     slug, mutant, monkeypatch
@@ -346,7 +341,6 @@ def test_every_invariant_catches_a_mutant(slug):
     assert {invariant.name for invariant in find(slug).invariants} <= catching
 
 
-@pytest.mark.budgeted
 @each("faults", lambda slug: CONTRACTS[slug].faults, CONTRACTS, sampled=True)
 def test_random_faults_break_no_guarantee_and_the_lab_recovers(slug, faults):
     trials = CONTRACTS[slug].faults[faults]

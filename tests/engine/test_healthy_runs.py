@@ -71,14 +71,12 @@ def count_alarms(slug, parameters, script=(), seed=0):
     return simulation.alarms
 
 
-@pytest.mark.budgeted
 def test_every_lab_has_healthy_settings_or_detects_no_failures():
     assert {*SYSTEMS, *WITHOUT_DETECTION} == set(slugs())
     for slug, system in SYSTEMS.items():
         assert set(system.alarms.split()) <= set(find(slug).notes), slug
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("slug", SYSTEMS)
 def test_a_healthy_system_raises_no_alarm(slug):
     system = SYSTEMS[slug]
@@ -94,7 +92,6 @@ SLOW_LINKS = {"rate_per_s": 10, "latency_us": 100_000, "jitter_us": 100_000}
 LIGHT = {"good_per_s": 2, "greedy_per_s": 0, "without_counter": "nobody passes"}
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("slug", "settings"),
     [
@@ -110,7 +107,6 @@ def test_a_quiet_or_slow_node_is_not_taken_for_dead(slug, settings):
     assert not count_alarms(slug, settings, SYSTEMS[slug].script)
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("slug", "settings", "alarm"),
     [

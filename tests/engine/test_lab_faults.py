@@ -106,7 +106,6 @@ def has_effect(lab, action):
     return False
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", slugs())
 def test_every_fault_that_is_offered_has_an_effect(slug):

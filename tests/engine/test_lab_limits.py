@@ -59,7 +59,6 @@ def most_load(lab):
     ]
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", slugs())
 def test_each_extreme_of_each_parameter_is_refused_or_starts(slug):
@@ -107,7 +106,6 @@ def test_parameters_that_do_not_go_together_are_refused_with_a_sentence(capsys):
     assert "there is room for 5 servers" in capsys.readouterr().err
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("parameters", "script"),
@@ -131,7 +129,6 @@ STORM = {"rate_per_s": 500, "timeout_ms": 10, "backoff": "at once", "attempts": 
 )
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 def test_the_cap_leaves_room_for_retries_that_multiply():
     played = play(find("resilience"), 2 * S, (), STORM)

@@ -358,7 +358,6 @@ def told(events, t_us):
     }
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 def test_at_every_moment_the_events_tell_exactly_the_timers_that_are_set():
     log = [

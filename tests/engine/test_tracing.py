@@ -50,7 +50,6 @@ def cut(cluster):
     cluster.worsen([(src, dst) for src, dst, _ in cluster.network.pairs()], cut=True)
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("fault", [crash, cut])
 def test_a_hidden_request_has_the_messages_that_it_has_where_all_are_shown(fault):
     busy = bench.lab()
@@ -65,7 +64,6 @@ def test_a_hidden_request_has_the_messages_that_it_has_where_all_are_shown(fault
     assert kinds == {MessageEvent, MessageDroppedEvent}
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("slug", WITH_WATERFALL)
 def test_tracing_changes_no_byte_of_a_run(slug):
     def cluster():

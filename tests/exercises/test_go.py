@@ -169,7 +169,7 @@ def test_a_wrong_solution_breaks_the_same_rule_in_the_same_test(program, slug, n
     assert first_violation(exercise, program(f"{slug} {name}"), tests).rule.name == twin.breaks
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_story_has_messages_and_saves_but_no_lines(program):
     exercise, source = EXERCISES["broadcast"], program("broadcast forgets-debts")
     told = report.explain(exercise, source, judge(exercise, source, timed=False))

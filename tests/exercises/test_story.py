@@ -76,8 +76,7 @@ def list_steps(story):
         yield " ".join((row.title, row.payload, *facts))
 
 
-@pytest.mark.slow
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize("bug", BUGS)
 def test_the_faulty_step_is_told_and_its_code_is_open(bug):
     slug, replacement, words = BUGS[bug]
@@ -90,7 +89,6 @@ def test_the_faulty_step_is_told_and_its_code_is_open(bug):
 
 
 @pytest.mark.slow
-@pytest.mark.budgeted
 def test_events_alone_give_the_same_messages_as_a_trace():
     exercise = registry.find("register")
     source = exercise.reference.replaced((BUGS["writes back the oldest"][1],))

@@ -93,7 +93,6 @@ def list_field_types(slug: str) -> set[str]:
     return {arg.type for action in find(slug).actions for arg in action.args}
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("slug", covering_labs(slugs(), list_field_types))
 def test_every_action_does_something_with_what_its_form_offers(slug: str) -> None:
     lab = find(slug)

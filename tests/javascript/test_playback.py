@@ -36,7 +36,6 @@ PLAYED = """async (chunks) => {
 }"""
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 def test_playing_scrubbing_back_and_jumping_give_the_same_picture_at_every_moment(
     chunks: list[dict[str, Any]],
@@ -100,8 +99,7 @@ def chunks_by_hand() -> list[dict[str, Any]]:
     return [json.loads(engine.next_chunk(log).frame(len(log))) for _ in range(7)]
 
 
-@pytest.mark.budgeted
-@pytest.mark.slow
+@pytest.mark.full
 def test_with_messages_and_timers_handled_one_by_one_the_three_ways_give_the_same_picture(
     chunks_by_hand: list[dict[str, Any]],
 ) -> None:
@@ -122,8 +120,7 @@ def test_with_messages_and_timers_handled_one_by_one_the_three_ways_give_the_sam
     assert told["moments"] > 1000
 
 
-@pytest.mark.budgeted
-@pytest.mark.slow
+@pytest.mark.full
 def test_that_comparison_notices_timers_and_moved_messages(
     chunks_by_hand: list[dict[str, Any]],
 ) -> None:
@@ -142,7 +139,6 @@ def test_that_comparison_notices_timers_and_moved_messages(
     assert evaluate(PLAYED, broken)["differing"] > 0, node
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 def test_that_comparison_notices_a_keyframe_that_does_not_match_its_events(
     chunks: list[dict[str, Any]],

@@ -75,13 +75,11 @@ def known(command):
     return False
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(("what", "command"), list(commands()))
 def test_every_command_exists(what, command):
     assert known(command), command
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     "command", [c for _, c in commands() if c[0] in ("uvicorn", "celery")], ids=" ".join
 )

@@ -29,7 +29,6 @@ print(type(msgspec.convert(data, files.Incident)).__name__)
 """
 
 
-@pytest.mark.budgeted
 def test_two_threads_can_be_the_first_to_decode_a_type():
     done = subprocess.run([sys.executable, "-c", RACE], capture_output=True, text=True, timeout=120)
     assert (done.returncode, done.stdout) == (0, "Incident\n"), done.stderr

@@ -21,7 +21,6 @@ def run_and_list_modules(code):
     return said, set(modules.split())
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("command", "content", "expected"),
     [
@@ -38,7 +37,6 @@ def test_a_command_that_reads_a_file_does_not_load_the_site(tmp_path, command, c
     assert not modules & {*SITE, "academy.settings"}
 
 
-@pytest.mark.budgeted
 def test_the_setup_of_django_leaves_out_the_views_and_the_libraries_for_files():
     _, modules = run_and_list_modules("import academy, django; django.setup()")
     assert "academy.celery" in modules
@@ -56,7 +54,6 @@ def test_the_preloaded_code_holds_no_thread_and_no_connection_that_a_fork_would_
     assert "academy.urls" in modules
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 def test_an_idle_worker_with_jails_holds_neither_pages_nor_labs():
     said, modules = run_and_list_modules(

@@ -174,7 +174,6 @@ def test_a_service_that_does_not_start_says_how_to_go_on(monkeypatch):
         pass
 
 
-@pytest.mark.budgeted
 @pytest.mark.needs("caddy", "systemd")
 def test_systemd_accepts_the_units(install, prefix, certified):
     own = ("--certificate", certified.certificate, "--key", certified.key)
@@ -192,7 +191,6 @@ def test_systemd_accepts_the_units(install, prefix, certified):
     assert unit["KillMode"] == "mixed" and int(unit["TimeoutStopSec"]) > REPLY_S_MAX
 
 
-@pytest.mark.budgeted
 @needs_caddy
 def test_caddy_accepts_the_configuration_of_a_real_server(prefix, tmp_path):
     (tmp_path / "Caddyfile").write_text(contents.render_caddyfile(Layout(CHOICES)))

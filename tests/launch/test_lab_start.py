@@ -65,8 +65,7 @@ def test_an_existing_folder_or_a_bad_name_is_refused_and_nothing_is_written(
     assert sorted(path.name for path in tmp_path.rglob("*")) == ["mine", "notes.txt"]
 
 
-@pytest.mark.budgeted
-@pytest.mark.slow
+@pytest.mark.full
 def test_the_tutorial_builds_a_lab_that_passes_its_checks_and_a_lesson_that_shows_it(
     manage, tmp_path, monkeypatch
 ):

@@ -30,7 +30,6 @@ def test_it_says_what_holds_of_every_lab_and_of_this_one(manage, lab):
     assert code == 0
 
 
-@pytest.mark.budgeted
 def test_it_says_what_does_not_hold_and_ends_with_1(manage, lab):
     definition = lab / "switches.py"
     definition.write_text(definition.read_text().replace("exposed_by=", "exposed_by='x' or "))
@@ -41,7 +40,7 @@ def test_it_says_what_does_not_hold_and_ends_with_1(manage, lab):
     assert code == 1
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_lab_that_cannot_be_imported_is_told_by_file_and_line(manage, lab):
     (lab / "node.py").write_text("import msgspec\n1 / 0\n")
     code, said = manage("test-lab", lab)
@@ -50,7 +49,7 @@ def test_a_lab_that_cannot_be_imported_is_told_by_file_and_line(manage, lab):
     assert code == 1
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_folder_without_a_lab_and_a_taken_name_are_refused(manage, lab, tmp_path):
     assert "is not a lab. " in manage("test-lab", tmp_path)[1]
     assert (

@@ -30,9 +30,9 @@ class TestQuick:
         "lab", [pytest.param(lab, marks=pytest.mark.full) for lab in ("raft", "geo")]
     )
     def test_full(self, lab): pass
-@pytest.mark.soak
-class TestSoak:
-    def test_soak(self): pass
+@pytest.mark.full
+class TestFull:
+    def test_further(self): pass
     @pytest.mark.slow
     def test_sample(self): pass
 """
@@ -82,8 +82,7 @@ def run_pytest(tmp_path, checkout):
     return run
 
 
-@pytest.mark.budgeted
-@pytest.mark.slow
+@pytest.mark.full
 def test_pytest_repeats_the_last_failure_and_starts_no_servers_for_the_other_tests(run_pytest):
     assert "1 failed, 1 deselected" in run_pytest(PROBES, "-k", "without", FAIL="1")
     output = run_pytest(PROBES, "--lf")
@@ -134,7 +133,7 @@ def test_page(stuck_page):
 """
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_run_ends_with_its_failures_when_a_teardown_hangs(run_pytest):
     output = run_pytest(HANGS, "-n1", "--dist=loadfile")
     assert "line 9 in stuck_page" in output
@@ -150,7 +149,6 @@ def test_the_workflow_runs_every_stage_of_ci(checkout):
     count = len(matrix["include"])
     parts = [{"stage": "slow", "part": f"{number + 1}/{count}"} for number in range(count)]
     assert matrix["include"] == parts
-    assert " ACADEMY_CI_MINUTES= " in workflow["jobs"]["stage"]["steps"][-1]["run"]
 
 
 @pytest.mark.parametrize(
@@ -177,9 +175,9 @@ def test_needs_follow_from_the_folder_and_the_fixtures(file, fixtures, needs, ch
     ("options", "tiers"),
     [
         ({}, "quick"),
-        ({"file_or_dir": ["tests/web"]}, "quick slow budgeted"),
-        ({"keyword": "raft"}, "quick slow budgeted"),
-        ({"lf": True}, "quick slow budgeted"),
+        ({"file_or_dir": ["tests/web"]}, "quick slow"),
+        ({"keyword": "raft"}, "quick slow"),
+        ({"lf": True}, "quick slow"),
         ({"file_or_dir": ["tests/web"], "tiers": "slow"}, "slow"),
     ],
 )
@@ -197,7 +195,7 @@ def test_engine_tests_run_without_servers_or_a_browser(manage):
 def run_tiers(tmp_path, checkout):
     """Runs the sample with only the plug-ins that choose tests. Returns those, and the output."""
     (tmp_path / "test_sample.py").write_text(SAMPLE)
-    names = ("tiers", "budget", "durations", "order", "parts", "cases")
+    names = ("tiers", "durations", "order", "parts", "cases")
     plug_ins = [f"-pacademy.operations.testing.pytest_{name}" for name in names]
 
     def run(tiers, *arguments):
@@ -285,7 +283,7 @@ def costly():
 """
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_run_on_two_processes_leaves_the_durations_of_its_files(tmp_path, checkout, monkeypatch):
     (tmp_path / "conftest.py").write_text(CLOCK)
     (tmp_path / "test_a.py").write_text("def test_5(): pass")
@@ -310,7 +308,7 @@ def test_a_run_on_two_processes_leaves_the_durations_of_its_files(tmp_path, chec
     assert recorded_seconds(tmp_path) == {"test_b.py": 21, "test_a.py": 15}
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("tiers", "arguments", "is_whole"),
     [
@@ -348,73 +346,23 @@ def files(tmp_path):
     )
 
 
-@pytest.mark.budgeted
 def test_long_files_start_first_and_files_with_a_browser_last(run_tiers, files):
     assert " ".join(run_tiers("slow")[0]) == "c_1 c_2 b_1 b_2 a_1 a_2 page_1 page_2"
 
 
-@pytest.mark.budgeted
 def test_a_seed_shuffles_the_files_and_their_tests(run_tiers, files):
     assert " ".join(run_tiers("slow", "--shuffle=3")[0]) == "b_2 b_1 a_1 a_2 c_1 c_2 page_2 page_1"
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_full_tier_is_shuffled_and_prints_the_seed_that_repeats_its_order(run_tiers, files):
     passed, output = run_tiers("quick slow full", "-pxdist.plugin", "-n1")
     seed = re.search(r"To repeat it, add: --shuffle (\d+)", output)[1]
     assert len(passed) == 8 and run_tiers("slow", "--shuffle", seed)[0] == passed
 
 
-BUDGET = """
-import pytest
-pytestmark = pytest.mark.budgeted
-def test_new(): pass
-@pytest.mark.quick
-@pytest.mark.budgeted
-def test_quick(): pass
-@pytest.mark.budgeted
-@pytest.mark.parametrize("lab", ["8.5-raft-split", "geo", "drafts"])
-def test_sweep(lab): pass
-"""
-
-
-@pytest.mark.parametrize(
-    ("deadline", "reached", "outcomes"),
-    [
-        (10**10, ["sweep[geo]", "sweep[drafts]"], {"passed": 5}),
-        (1, [], {"passed": 3, "skipped": 2, "unreached": 2}),
-    ],
-)
-def test_only_guards_start_after_the_deadline(run_tiers, tmp_path, deadline, reached, outcomes):
-    (tmp_path / "test_sample.py").write_text(BUDGET)
-    options = (f"--deadline={deadline}", "--tally=tally", "-pxdist.plugin", "-n1")
-    passed, _ = run_tiers("quick slow budgeted", *options)
-    assert passed == ["new", "quick", "sweep[8.5-raft-split]", *reached]
-    assert Counter((tmp_path / "tally").read_text().split()) == outcomes
-    assert (tmp_path / ".durations/budgeted.txt").exists() == bool(reached)
-
-
-@pytest.mark.parametrize("flag", ["--slow-guards", "--budgeted"])
-def test_one_half_of_the_slow_stage_passes_without_tests(run_tiers, flag):
-    assert "7 deselected" in run_tiers(FLAGS[flag][0], flag, "-k", "test_quick")[1]
-
-
-def test_a_budgeted_run_mixes_the_files_with_a_browser_among_the_others(run_tiers, files, tmp_path):
-    for file in tmp_path.glob("test_*.py"):
-        marked = file.read_text().replace("def ", "@pytest.mark.budgeted\ndef ")
-        file.write_text(f"import pytest\n{marked}")
-    assert "page" not in run_tiers("budgeted", "--shuffle=3")[0][-1]
-
-
-def test_the_closing_lines_count_all_runs():
-    outcomes = Counter(passed=9, failed=1, error=1, skipped=4, unreached=3)
-    assert describe_tests({"slow": 3000, "budgeted": 900}, outcomes, total_s=4200) == [
-        "The guards ended after 55.0 minutes.",
-        "Budgeted tests that were not reached: 3. "
-        "To run the budgeted tests: python3 manage.py test --budgeted",
-        "tests: 9 passed, 2 failed, 4 skipped",
-    ]
-    assert describe_tests({"slow": 4300}, Counter(), total_s=4600) == [
-        "The guards left no time for any budgeted test. "
-        "To run the budgeted tests: python3 manage.py test --budgeted"
-    ]
+def test_the_closing_line_counts_the_tests_of_all_runs(run_tiers, tmp_path):
+    for tier in ("quick", "slow"):
+        run_tiers(tier, "--tally=tally", "-pxdist.plugin", "-n1")
+    outcomes = Counter((tmp_path / "tally").read_text().split()) + Counter(failed=1, error=1)
+    assert describe_tests(outcomes) == "tests: 4 passed, 2 failed, 0 skipped"

@@ -61,8 +61,7 @@ def test_a_start_that_fails_leaves_nothing_behind(data):
     assert not data.locked()
 
 
-@pytest.mark.budgeted
-@pytest.mark.slow
+@pytest.mark.full
 def test_a_command_before_the_first_start_gets_servers_and_tables(data):
     count = "print(Lesson.objects.count(), 'lessons')"
     ended = manage(data, "shell", "-v0", "-c", f"from lessons.models import Lesson; {count}")

@@ -56,7 +56,6 @@ def mean_and_error(values):
 
 # M/M/c: Erlang C. M/G/1: Pollaczek and Khinchine, service + rate * E[S^2] / (2 * (1 - load)), with
 # E[S^2] = mean^2 times 2 (exponential), 1 (fixed), 6.5 (long tail: 2 * (0.1 * 5.5^2 + 0.9 * 0.5^2))
-@pytest.mark.budgeted
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("workers", "service_us", "shape", "expected_us"),

@@ -21,7 +21,6 @@ OVERLAPS = """(() => {
 })()"""
 
 
-@pytest.mark.budgeted
 def test_the_picture_of_a_storm_says_who_asks_whom_and_who_loses_what(stage):
     run = a_run(stage, "resilience", "storm", 10, rate_per_s=100)
     page = stage.page
@@ -88,7 +87,7 @@ def test_a_request_that_is_selected_shows_its_way_and_its_waterfall(stage):
     expect(page.get_by_role("button", name="Newest")).to_have_attribute("aria-pressed", "true")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_lab_can_leave_out_the_links_that_nobody_uses(stage):
     stage.lab = "streams"
     stage.open()
@@ -107,7 +106,7 @@ BARS = """async () => {
 }"""
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_waterfall_shows_the_queue_of_a_box_that_asks_others_and_why_a_request_failed(stage):
     a_run(stage, "resilience", "slow-reviews", 12)
     page = stage.page

@@ -72,7 +72,6 @@ PICTURES = """async (moments) => {
 MOMENTS = [400_000, 1_300_000, 2_050_000, 2_650_000, 3_500_001, 4_000_000, 5_270_000]
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("lab", "scenario", "tabs"),
     [

@@ -98,7 +98,6 @@ def run(*commands: tuple[int, str], seed: int = 7, **parameters: Any) -> dict[st
     return {"seed": seed, "parameters": parameters, "commands": log}
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("a", "b", "t_us", "why"),
     [
@@ -117,14 +116,12 @@ def test_two_runs_part_where_what_they_are_made_of_differs(
     assert (told["t_us"], told["why"]) == (t_us, why)
 
 
-@pytest.mark.budgeted
 def test_the_commands_apart_are_those_behind_the_shared_beginning(blank: Any) -> None:
     a, b = run((5, "heal"), (9, "crash")), run((5, "heal"), (7, "crash"), (9, "crash"))
     told = compare(blank, "c.differentCommands(values[0], values[1])", a, b)
     assert [[one["at_us"] for one in side] for side in told] == [[9], [7, 9]]
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("a", "b", "words"),
     [
@@ -144,7 +141,6 @@ def test_of_two_values_what_is_not_the_same_is_told(
     assert compare(blank, "v.describeDifference(values[0], values[1])", a, b) == words
 
 
-@pytest.mark.budgeted
 def test_states_differ_in_fields_statuses_links_and_promises(blank: Any) -> None:
     up = {"status": "up", "state": {"term": 4, "log": [[1, "x"]]}}
     a = {
@@ -178,7 +174,6 @@ def test_states_differ_in_fields_statuses_links_and_promises(blank: Any) -> None
     ]
 
 
-@pytest.mark.budgeted
 def test_the_first_event_that_differs_is_found_and_never_guessed(
     blank: Any, chunks: list[dict[str, Any]]
 ) -> None:
@@ -213,7 +208,6 @@ def test_what_is_true_of_both_is_said_once(blank: Any) -> None:
 # The same until they part, another story after
 
 
-@pytest.mark.budgeted
 def test_both_show_the_same_until_they_part_and_differ_after_and_back_again(pair: Any) -> None:
     page = pair.page
     for t_us in (500_000, 2_500_000, PARTS_US - 1):
@@ -390,7 +384,7 @@ def test_where_one_waits_for_its_worker_both_wait_and_the_other_says_for_whom(pa
     until(page, f"b.clock.t_us > {stands} + 500000 && q.viewer.now.t_us === p.viewer.now.t_us")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_playhead_is_held_while_either_has_a_command_on_its_way(blank: Any) -> None:
     told = blank.evaluate(
         """async () => {
@@ -456,7 +450,7 @@ def test_keys_are_those_of_the_player_in_use_and_o_and_d_of_the_page(pair: Any) 
     until(page, f"p.viewer.now.t_us > {PARTS_US} && p.viewer.now.t_us === q.viewer.now.t_us")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_acting_in_the_past_of_one_makes_a_branch_that_the_page_follows(pair: Any) -> None:
     page = pair.page
     jump(page, 4_000_000)

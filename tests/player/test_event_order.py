@@ -73,7 +73,7 @@ def test_the_keyboard_chooses_events_and_gives_them_up(stage: Any) -> None:
     answer(page).to_contain_text("Choose two events")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_events_that_a_command_in_the_past_replaced_are_given_up(stage: Any) -> None:
     page = diagram(stage)
     click(page, "A1", "C2")
@@ -83,7 +83,6 @@ def test_events_that_a_command_in_the_past_replaced_are_given_up(stage: Any) -> 
     answer(page).to_contain_text("Choose two events")
 
 
-@pytest.mark.budgeted
 def test_a_chain_is_found_exactly_where_the_vector_clocks_say_so(stage: Any) -> None:
     pairs = diagram(stage, "titles", 9).evaluate(
         """async () => {

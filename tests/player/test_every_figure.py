@@ -55,19 +55,16 @@ def check_figure(reader, slug, figure):
     assert player(page, "p.view.picture.offsetHeight") == height, "The page would jump."
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(("slug", "figure"), FOR_EACH_PICTURE)
 def test_a_picture_is_tidy_at_each_width(engine_reader, slug, figure):
     check_figure(engine_reader, slug, figure)
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(("slug", "figure"), FOR_EACH_CONTROL)
 def test_a_figure_is_tidy_and_its_controls_are_accepted(stage, slug, figure):
     check_figure(BrowserReader(stage), slug, figure)
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(("slug", "figure"), covering_labs(ADJUSTED.values(), lambda *_: set()))
 def test_a_picture_can_show_the_extremes_that_the_recorder_offers(
     engine_reader, slug, figure, request

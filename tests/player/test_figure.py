@@ -34,7 +34,7 @@ def test_the_keyboard_moves_a_slider_and_the_run_logs_the_command(stage: Any, pa
     expect(page.locator(".figure-picture")).to_contain_text("6× slower")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_figure_starts_when_its_script_runs_before_the_page_is_parsed(page: Any) -> None:
     page.evaluate("""async () => {
         const html = await (await fetch(location.href)).text();
@@ -45,7 +45,6 @@ def test_a_figure_starts_when_its_script_runs_before_the_page_is_parsed(page: An
     expect(page.get_by_role("slider", name="Server 1")).to_be_visible()
 
 
-@pytest.mark.budgeted
 def test_a_slider_acts_while_it_is_dragged_and_ends_where_it_is_let_go(
     stage: Any, page: Any
 ) -> None:
@@ -74,7 +73,6 @@ def test_a_control_follows_the_log_back_in_time_and_over_a_reload(page: Any) -> 
     expect(page.get_by_role("radio", name="Round robin")).to_be_checked()
 
 
-@pytest.mark.budgeted
 def test_the_workbench_opens_with_the_same_run_and_moment(stage: Any, requested: Any) -> None:
     page = open_figure(stage, "balancing", SLOW_SERVER)
     loaded = {url.partition("/static/")[2] for url in requested if url.endswith(".js")}
@@ -95,7 +93,7 @@ def test_the_workbench_opens_with_the_same_run_and_moment(stage: Any, requested:
     assert player(page, "[p.session.run, p.clock.t_us]") == where
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_figure_starts_over_after_another_set_up_in_the_workbench(stage: Any, page: Any) -> None:
     page.get_by_role("button", name="More", exact=True).click()
     page.get_by_role("button", name="Open in the workbench").click()
@@ -106,7 +104,7 @@ def test_a_figure_starts_over_after_another_set_up_in_the_workbench(stage: Any, 
     stage.hears(lambda: stage.created[-1]["scenario"] == "three-servers")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_status_tells_failing_from_recovered(page: Any) -> None:
     status, speed = page.locator(".figure-status"), page.get_by_role("slider", name="Server 1")
     advance(page, 1_000_000)
@@ -122,7 +120,7 @@ def test_the_status_tells_failing_from_recovered(page: Any) -> None:
     expect(status).to_have_text("Recovered")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_number_agrees_with_the_picture_in_every_frame(stage: Any) -> None:
     page = open_figure(stage, "balancing", figure_of(find("balancing").info(), "tail"))
     page.evaluate("""() => {
@@ -140,7 +138,6 @@ def test_a_number_agrees_with_the_picture_in_every_frame(stage: Any) -> None:
         assert picture in ([], numbers)
 
 
-@pytest.mark.budgeted
 def test_a_slider_for_a_parameter_starts_one_run_when_it_is_let_go(stage: Any) -> None:
     lease = slider("lease", "Lease", {s * 1000: f"{s} s" for s in (2, 3, 10)}, 3000, arg="lease_ms")
     figure = figure_of(find("locks").info(), "lease") | {"controls": [asdict(lease)]}
@@ -156,14 +153,14 @@ def test_a_slider_for_a_parameter_starts_one_run_when_it_is_let_go(stage: Any) -
     assert len({str(one["parameters"]) for one in stage.created}) <= 2  # the first, and this one
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_set_up_that_is_chosen_while_a_run_is_created_wins(stage: Any, page: Any) -> None:
     player(page, "(p.runs.startWith({ rate_per_s: 5 }), p.runs.startWith({ rate_per_s: 6 }))")
     until(page, "p.session.greeted")
     assert player(page, "p.session.parameters.rate_per_s") == 6
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_repair_is_a_command_until_the_run_is_violated_and_then_a_new_run(stage: Any) -> None:
     page = open_figure(stage, "caching", figure_of(find("caching").info(), "stale"))
     page.get_by_role("radio", name="Do nothing").check()
@@ -179,7 +176,7 @@ def test_a_repair_is_a_command_until_the_run_is_violated_and_then_a_new_run(stag
     expect(page.get_by_role("radio", name="Do nothing")).to_be_checked()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_quick_reader_does_not_cancel_the_script_that_prepares_a_figure(stage: Any) -> None:
     page = open_figure(stage, "recovery", figure_of(find("recovery").info(), "gitlab"))
     player(page, "void (p.transport.pause(), p.transport.jump(0))")
@@ -200,7 +197,7 @@ def test_a_picture_is_enlarged_as_far_as_its_figure_fits_the_window(page: Any) -
     assert player(page, "p.offsetHeight") <= 600
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_failures_show_among_the_customers_and_as_a_word(page: Any) -> None:
     crosses, errors = page.locator("path.tone-bad.thick"), page.locator("[data-number=errors]")
     player(page, "p.viewer.engage()")
@@ -215,7 +212,7 @@ def test_failures_show_among_the_customers_and_as_a_word(page: Any) -> None:
     assert crosses.count()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_server_has_a_power_button_only_where_it_can_be_stopped(stage: Any, page: Any) -> None:
     power = ".figure-picture circle.tone-ink"
     assert not page.locator(power).count()

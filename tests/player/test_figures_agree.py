@@ -27,7 +27,7 @@ def test_the_knee_appears_only_when_the_reader_has_raised_the_load(engine_reader
     assert paths.evaluate_all(rise) > 100
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_long_log_scrolls_back_for_a_time_travel(engine_reader):
     controls = open_on_phone(engine_reader, "streams", "snapshots")
     picture = engine_reader.page.locator(".figure-picture")
@@ -39,7 +39,7 @@ def test_a_long_log_scrolls_back_for_a_time_travel(engine_reader):
     assert "+100" in picture.text_content()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_stopped_projection_does_not_claim_that_it_must_apply_every_event(engine_reader):
     controls = open_on_phone(engine_reader, "streams", "snapshots")
     engine_reader.operate(controls["projection"], 1)
@@ -47,7 +47,7 @@ def test_a_stopped_projection_does_not_claim_that_it_must_apply_every_event(engi
     assert not engine_reader.page.locator("[data-number=lag] b").inner_text().isdigit()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_bill_does_not_wander_while_the_page_stays_the_same(engine_reader):
     open_on_phone(engine_reader, "request-path", "lazy-loading")
     assert "Servers: $311" in read_start(engine_reader)
@@ -56,13 +56,13 @@ def test_the_bill_does_not_wander_while_the_page_stays_the_same(engine_reader):
         assert engine_reader.page.locator("[data-number=bill] b").inner_text().startswith("$7,7")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_controller_that_has_not_probed_yet_misses_no_replica(engine_reader):
     open_on_phone(engine_reader, "autoscale", "healing")
     assert "sees 0" not in engine_reader.page.locator(".figure-picture").text_content()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_consumer_behind_a_poison_message_is_not_called_idle(engine_reader):
     open_on_phone(engine_reader, "pipeline", "dead-letters")
     engine_reader.click('[data-action="poison"]')
@@ -72,7 +72,7 @@ def test_a_consumer_behind_a_poison_message_is_not_called_idle(engine_reader):
         assert "Consumer 1idle" not in engine_reader.page.locator(".figure-picture").text_content()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_phished_code_is_the_one_that_stands_under_alice(engine_reader):
     controls = open_on_phone(engine_reader, "identity", "factors")
     engine_reader.operate(controls["method"], 1)
@@ -101,7 +101,7 @@ def test_with_keys_placed_by_hash_most_reads_keep_crossing_an_ocean(engine_reade
         assert 45 <= int(number.inner_text()) <= 90
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_store_is_not_sold_out_before_its_first_delivery(engine_reader):
     open_on_phone(engine_reader, "locks", "fencing")
     assert "0 left" not in read_start(engine_reader)
@@ -112,7 +112,7 @@ def test_nobody_agrees_on_a_key_without_encryption(engine_reader):
     assert "agree on a key" not in read_start(engine_reader)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_mean_is_not_shown_while_chance_could_reverse_two_loads(engine_reader):
     controls = open_on_phone(engine_reader, "capacity", "knee")
     engine_reader.operate(controls["load"], 1)

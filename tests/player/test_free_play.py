@@ -60,7 +60,7 @@ def test_raft_keeps_a_payment_when_it_loses_its_leader(stage, width):
     expect(page.locator(".say .line")).to_contain_text("dropped")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_readers_own_entry_stays_in_sight_after_a_change_of_leader(stage):
     page, picture = open_free_play(stage, "raft", 390)
     press(page, "Stop the leader", then_s=1.5)
@@ -105,7 +105,7 @@ def test_an_empty_cache_overloads_the_database(stage, width):
     expect(picture).not_to_contain_text("Refused so far: 0")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize("slug", ["raft", "sharding"])
 def test_free_play_fits_a_laptop_so_that_its_timeline_covers_nothing(stage, slug):
     page, _ = open_free_play(stage, slug, 1440)

@@ -38,7 +38,6 @@ def read_result(reader):
     return reader.read()["words"]
 
 
-@pytest.mark.budgeted
 def test_an_action_of_an_earlier_step_is_asked_for_again(engine_reader):
     solver = come_to_step(engine_reader, "tx-commit", 2)
     for key in ("next", "prepare shard-1", "power", "power"):
@@ -52,7 +51,7 @@ def test_an_action_of_an_earlier_step_is_asked_for_again(engine_reader):
     assert read_result(engine_reader).startswith("After a crash")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_playing_the_round_again_is_no_detour(engine_reader):
     solver = come_to_step(engine_reader, "gossip-members", 3)
     solver.choose("pause", 5500)
@@ -60,7 +59,7 @@ def test_playing_the_round_again_is_no_detour(engine_reader):
     assert "lost her basket again" in read_result(engine_reader)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_repeating_a_step_at_its_result_is_no_detour(engine_reader):
     reader, speed = engine_reader, open_guide(engine_reader, STEPS)
     slow = option_for(speed, "speed >= 4")
@@ -70,7 +69,7 @@ def test_repeating_a_step_at_its_result_is_no_detour(engine_reader):
     assert read_phase(reader.page) == "result"
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_step_may_allow_a_further_move(engine_reader):
     come_to_step(engine_reader, "chain", 1)
     engine_reader.click("[data-action=drop_table]")
@@ -79,7 +78,6 @@ def test_a_step_may_allow_a_further_move(engine_reader):
     assert "Tuesday" in read_result(engine_reader)
 
 
-@pytest.mark.budgeted
 def test_another_way_has_its_own_result_also_after_a_reload(engine_reader):
     solver = come_to_step(engine_reader, "lease", 2)
     solver.choose("pause", 6)
@@ -94,7 +92,7 @@ def test_another_way_has_its_own_result_also_after_a_reload(engine_reader):
     assert engine_reader.read()["words"] == result
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_comment_quotes_the_numbers_of_the_try(engine_reader):
     solver = come_to_step(engine_reader, "streams-windows", 4)
     solver.choose("late", solver.controls["late"]["options"][1]["value"])
@@ -103,7 +101,6 @@ def test_a_comment_quotes_the_numbers_of_the_try(engine_reader):
     assert re.search(r"the owner waited \d\.\d s", engine_reader.call("survey")["text"])
 
 
-@pytest.mark.budgeted
 def test_a_restart_takes_back_the_step_and_then_offers_the_whole_guide(engine_reader):
     reader = engine_reader
     speed = open_guide(reader, STEPS.replace("speed <= 1", "speed <= 1 then 9s"))
@@ -125,7 +122,7 @@ def test_a_restart_takes_back_the_step_and_then_offers_the_whole_guide(engine_re
     assert (seen["words"], seen["untrue"]) == ("Slow it.", ["speed >= 4"])
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_what_leads_up_to_the_opening_solves_no_step(engine_reader):
     come_to_step(engine_reader, "raft-commit", 1)
     engine_reader.click(".figure-again")
@@ -133,7 +130,7 @@ def test_what_leads_up_to_the_opening_solves_no_step(engine_reader):
     assert read_phase(engine_reader.page) == "watch"
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_another_page_with_the_same_run_continues_the_steps(engine_reader):
     come_to_step(engine_reader, "stale", 2)
     engine_reader.page.evaluate("history.replaceState(null, '', '/topics/caching/')")
@@ -142,7 +139,7 @@ def test_another_page_with_the_same_run_continues_the_steps(engine_reader):
     assert engine_reader.call("survey")["done"] == 1
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_in_a_new_tab_the_steps_do_not_begin_in_the_earlier_run(engine_reader):
     come_to_step(engine_reader, "stale", 2)
     engine_reader.call("reload", True)
@@ -172,7 +169,7 @@ def finish_late_order(reader, solver):
     assert "Consumer 2 took over" in read_result(reader)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_after_kept_changes_the_way_back_is_the_main_button(engine_reader):
     reader, solver = engine_reader, keep_second_consumer_stopped(engine_reader)
     assert read_main_buttons(reader) == [RESTART_STEP]
@@ -186,7 +183,7 @@ def test_after_kept_changes_the_way_back_is_the_main_button(engine_reader):
     finish_late_order(reader, solver)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_starting_again_drops_kept_changes(engine_reader):
     solver = keep_second_consumer_stopped(engine_reader)
     engine_reader.click(".figure-again")
@@ -194,7 +191,7 @@ def test_starting_again_drops_kept_changes(engine_reader):
     finish_late_order(engine_reader, solver)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_another_button_for_the_same_action_is_a_detour(engine_reader):
     solver = come_to_step(engine_reader, "chaos", 4)
     engine_reader.operate(solver.controls["run"], 0)
@@ -204,7 +201,7 @@ def test_another_button_for_the_same_action_is_a_detour(engine_reader):
     assert "bulkhead itself refused" in read_result(engine_reader)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_newer_of_hint_and_comment_shows(engine_reader):
     solver = come_to_step(engine_reader, "tiers", 2)
     remarks = engine_reader.page.locator(".guide-remarks")
@@ -222,7 +219,7 @@ def test_the_newer_of_hint_and_comment_shows(engine_reader):
     assert remarks.inner_text() == comment
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_setting_that_already_holds_gets_no_ring(engine_reader):
     come_to_step(engine_reader, "stampede", 6)
     engine_reader.call("reload")
@@ -230,7 +227,7 @@ def test_a_setting_that_already_holds_gets_no_ring(engine_reader):
     assert engine_reader.page.locator(".pointed").count() == 0
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_write_that_comes_too_early_can_be_repeated(engine_reader):
     reader, solver = engine_reader, come_to_step(engine_reader, "clocks-lww", 3)
     solver.choose("clock", "lamport")
@@ -241,7 +238,7 @@ def test_a_write_that_comes_too_early_can_be_repeated(engine_reader):
     assert "wins" in read_result(reader)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("name", "later_part"),
     [
@@ -262,7 +259,7 @@ def test_caption_and_picture_name_no_part_that_arrives_later(engine_reader, name
     assert not re.search(later_part, " ".join([caption, *notes]))
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_tap_on_another_server_than_the_leader_is_a_detour(engine_reader):
     solver = come_to_step(engine_reader, "raft-split", 1)
     solver.tap("node n3")
@@ -285,7 +282,7 @@ def test_the_random_reader_notices_a_step_that_names_its_server_only_in_words(en
     assert list(wanderer.faults) == ["wrong move"]
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_phone_shows_the_snapshot_of_which_the_result_speaks(engine_reader):
     come_to_step(engine_reader, "raft-snapshot", 1)
     engine_reader.pause(1_700_000)

@@ -74,7 +74,7 @@ def test_each_step_pauses_on_its_result_until_the_reader_goes_on(stage: Any) -> 
     assert page.evaluate("() => window.done") == "falls"
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_step_does_not_pass_without_the_reader(stage: Any) -> None:
     stage.open(around="{lab}" + guide("watch", ELECTED) + GUIDE_SCRIPT)
     page = stage.page
@@ -86,7 +86,6 @@ def test_a_step_does_not_pass_without_the_reader(stage: Any) -> None:
     expect(strip(page)).to_contain_text("It has a majority.", timeout=20_000)
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("choice", "said"), [("Yes", "You predicted it."), ("No", "That is not what you predicted.")]
 )
@@ -102,7 +101,6 @@ def test_a_prediction_comes_first_and_is_answered_with_the_result(
     expect(strip(page)).to_contain_text(f"{said} It is down.")
 
 
-@pytest.mark.budgeted
 def test_what_happened_before_the_readers_action_does_not_count(stage: Any) -> None:
     stage.open(
         around="{lab}" + guide("falls", step("crash then became_leader", STOP)) + GUIDE_SCRIPT
@@ -117,7 +115,7 @@ def test_what_happened_before_the_readers_action_does_not_count(stage: Any) -> N
     expect(strip(page)).to_contain_text("Done: Stop the leader")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_an_action_without_an_effect_does_not_count(stage: Any) -> None:
     start = step("restart_all", drive("restart-all", "Start all"))
     page = open_with(stage, STOP, guide("starts", start))
@@ -130,7 +128,7 @@ def test_an_action_without_an_effect_does_not_count(stage: Any) -> None:
     expect(strip(page)).to_have_attribute("data-phase", "result")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_what_happens_at_the_moment_of_a_command_is_told(stage: Any) -> None:
     """The playhead lands in the new chunk there, and must not pass over its events in silence."""
     page = open_with(stage, STOP)
@@ -152,7 +150,7 @@ def test_what_happens_at_the_moment_of_a_command_is_told(stage: Any) -> None:
     assert [one for one in page.evaluate("() => heard") if one.endswith(f" {at_us}")] == events
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_reader_chooses_among_the_guides_of_a_lab(stage: Any) -> None:
     finished = guide("finished", step("crash", "Never shown."), done=True)
     page = open_with(stage, finished, FALLS, guide("other", step("crash", STOP, result="Other.")))

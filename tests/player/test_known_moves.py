@@ -23,7 +23,6 @@ MAKE_MOVE = """async ([text, isFirst]) => {
 }"""
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(("guide", "block"), GUIDES)
 def test_a_known_move_leads_to_the_steps_result(engine_reader, monkeypatch, guide, block):
     """The test's own reader makes the moves that need a hand, and `-s` prints them."""

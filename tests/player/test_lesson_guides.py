@@ -73,7 +73,6 @@ def list_paces():
     return [*covering(cases, lambda guide, block, number: {block.lab}), *slowest]
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(("guide", "block", "number"), list_paces())
 def test_a_guide_is_true_at_any_pace(engine_reader, guide, block, number):
     print(f"\n{block.name}, {guide.key}, reader {number}")
@@ -119,7 +118,6 @@ def test_a_stored_guide_is_played_with_its_former_controls(engine_reader, guide,
     play_guide(engine_reader, guide, block, Pace(3, guide))
 
 
-@pytest.mark.budgeted
 def test_a_result_that_is_no_longer_true_fails(engine_reader):
     text = parse(
         f"{LESSON}1. Slow it. {{needs: speed}} {{see: speed >= 4 then errors < 1 then 20s}}\n\n"
@@ -130,7 +128,7 @@ def test_a_result_that_is_no_longer_true_fails(engine_reader):
         play_guide(engine_reader, guide, text.labs[0], Pace(2, guide))
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_result_quotes_a_number_from_before_and_after_the_readers_action(engine_reader):
     text = parse(
         f"{LESSON}1. Slow it. {{see: speed >= 4 then p99 rises by 50%}}\n\n"
@@ -151,7 +149,7 @@ def test_a_result_quotes_a_number_from_before_and_after_the_readers_action(engin
     assert int(after.replace(",", "")) >= 1.49 * int(before)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_figure_stands_still_until_the_reader_asks_to_watch(engine_reader):
     open_guide(engine_reader, "1. Look. {see: 3s}")
     engine_reader.pause(5_000_000)
@@ -160,7 +158,7 @@ def test_a_figure_stands_still_until_the_reader_asks_to_watch(engine_reader):
     assert engine_reader.advance(4_000_000, 0)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_move_before_the_answer_drops_the_question(engine_reader):
     asked = "1. Slower?\n   - [x] Yes\n   - [ ] No\n\n   "
     speed = open_guide(engine_reader, asked + "Slow it. {see: speed >= 4 then p99 rises by 500%}")
@@ -185,7 +183,7 @@ def test_an_answer_and_a_number_from_before_the_move_survive_a_reload(stage):
     expect(stage.page.locator(STRIP)).to_contain_text("You predicted it.")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_step_that_names_a_node_can_undo_a_click_on_another(engine_reader):
     lesson = LESSON.replace("balancing", "request-path").replace(":numbers: p99, errors\n", "")
     text = parse(
@@ -202,7 +200,7 @@ def test_a_step_that_names_a_node_can_undo_a_click_on_another(engine_reader):
     assert engine_reader.advance(2_000_000, 0)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_an_action_before_a_control_was_set_does_not_count(engine_reader):
     lesson = LESSON.replace("balancing", "caching").replace(":numbers: p99, errors\n", "")
     text = parse(
@@ -221,7 +219,7 @@ def test_an_action_before_a_control_was_set_does_not_count(engine_reader):
     assert engine_reader.advance(2_000_000, 0)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_setting_that_the_reader_takes_back_is_asked_for_again(engine_reader):
     speed = open_guide(engine_reader, "1. Slow it. {see: speed >= 4 then 3s}")
     slow = option_for(speed, "speed >= 4")
@@ -234,7 +232,7 @@ def test_a_setting_that_the_reader_takes_back_is_asked_for_again(engine_reader):
     assert engine_reader.advance(1_000_000, 0)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("needs", "is_detour"), [("", False), ("{needs: speed}", False), ("{needs: p99}", True)]
 )
@@ -250,7 +248,6 @@ def test_a_move_is_asked_for_by_a_need_and_never_by_words(engine_reader, needs, 
     assert ("With your changes" in engine_reader.read()["words"]) == is_detour
 
 
-@pytest.mark.budgeted
 def test_a_move_at_a_result_is_a_detour_except_after_the_last_step(engine_reader):
     steps = (
         "1. Slow it. {see: speed >= 4}\n\n   Slow.\n2. Speed it up. {see: speed <= 1}\n\n   Fast."
@@ -270,7 +267,7 @@ def test_a_move_at_a_result_is_a_detour_except_after_the_last_step(engine_reader
     assert "Fast." in reader.page.locator(".figure-task").inner_text()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_second_click_does_not_count_for_the_next_step(engine_reader):
     lesson = LESSON.replace("balancing", "caching").replace(":numbers: p99, errors\n", "")
     step = "1. Remove it. {see: invalidate then 2s}\n"
@@ -284,7 +281,7 @@ def test_a_second_click_does_not_count_for_the_next_step(engine_reader):
     assert not engine_reader.advance(1_000_000, 1)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_an_action_that_comes_too_early_can_be_undone(engine_reader):
     open_course_guide(engine_reader, "chain")
     engine_reader.click("[data-action=restore]")
@@ -294,7 +291,7 @@ def test_an_action_that_comes_too_early_can_be_undone(engine_reader):
     assert engine_reader.advance(STEP_US_MAX, 0)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize("clicks", [0, 2], ids=["at the result before", "at the instruction"])
 def test_playing_past_the_moment_that_a_step_needs_can_be_undone(engine_reader, clicks):
     open_course_guide(engine_reader, "clocks-lww")
@@ -307,7 +304,7 @@ def test_playing_past_the_moment_that_a_step_needs_can_be_undone(engine_reader, 
     assert engine_reader.read()["t_s"] < 2 and not is_playing(engine_reader.page)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_an_untouched_figure_waits_instead_of_going_back_in_time(stage):
     reader = BrowserReader(stage)
     speed = open_guide(reader, "1. Slow it. {needs: speed} {see: speed >= 4 then 1s}")
@@ -316,7 +313,7 @@ def test_an_untouched_figure_waits_instead_of_going_back_in_time(stage):
     expect(stage.page.locator(STRIP)).to_have_attribute("data-phase", "result")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_replay_as_the_very_first_click_finds_the_drop_in_the_archive(engine_reader):
     open_course_guide(engine_reader, "pitr")
     engine_reader.click("[data-action=restore]")
@@ -325,7 +322,7 @@ def test_a_replay_as_the_very_first_click_finds_the_drop_in_the_archive(engine_r
     assert any("dropped_again" in mark for mark in marks)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_stopping_one_node_too_many_is_a_detour(engine_reader):
     open_course_guide(engine_reader, "healing")
     engine_reader.advance(2_000_000)
@@ -335,7 +332,7 @@ def test_stopping_one_node_too_many_is_a_detour(engine_reader):
         assert read_phase(engine_reader.page) == phase
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("name", "asked", "other"),
     [
@@ -353,7 +350,6 @@ def test_the_same_action_with_other_arguments_is_a_detour(stage, name, asked, ot
     assert reader.advance(STEP_US_MAX, 0)
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("reloads", [False, True])
 def test_going_back_to_the_guide_restores_the_run(stage, reloads):
     reader, page = BrowserReader(stage), stage.page
@@ -372,7 +368,7 @@ def test_going_back_to_the_guide_restores_the_run(stage, reloads):
     expect(page.locator(".figure-number")).to_have_text(numbers)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_going_back_from_a_first_move_returns_to_its_moment(stage):
     reader = BrowserReader(stage)
     speed = open_guide(reader, "1. Slow it. {needs: speed} {see: speed >= 4 then 1s}")
@@ -385,7 +381,7 @@ def test_going_back_from_a_first_move_returns_to_its_moment(stage):
     assert reader.advance(2_000_000, 0)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_trend_does_not_keep_the_values_of_a_detour(stage):
     reader, trend = BrowserReader(stage), stage.page.locator("[data-number=p99] path")
     speed = open_guide(reader, "1. Slow it. {needs: speed, p99} {see: speed >= 4 then 30s}")
@@ -399,7 +395,7 @@ def test_a_trend_does_not_keep_the_values_of_a_detour(stage):
     expect(trend).to_have_attribute("d", "")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):
     open_guide(engine_reader, "1. Look. {see: errors > 100}")
     engine_reader.click(f"{STRIP} button")
@@ -408,20 +404,19 @@ def test_a_step_that_the_run_does_not_show_can_be_skipped(engine_reader):
     assert engine_reader.page.locator(STRIP).is_hidden()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_step_that_cannot_be_reached_fails(engine_reader):
     text = parse(f"{LESSON}1. Look. {{see: 1s then errors > 100}}\n\n   It happened.\n:::\n")
     with pytest.raises(AssertionError, match="never shows 'errors > 100'"):
         play_guide(engine_reader, text.parts[-1], text.labs[0])
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(("guide", "block"), FOR_EACH_KIND_OF_STEP)
 def test_a_guide_can_be_played_to_its_end(stage, guide, block):
     play_guide(BrowserReader(stage), guide, block)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_status_names_a_latency_target_only_beside_a_latency():
     for _, block in (case.values for case in GUIDES):
         lab, figure = find(block.lab), figure_in(block)

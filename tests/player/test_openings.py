@@ -73,7 +73,6 @@ def open_recorded(stage, slug, name, guide, why_not="", is_loaded=True):
     return stage.page
 
 
-@pytest.mark.budgeted
 def test_every_recording_has_an_opening_with_a_question_before_its_still():
     for slug, lab in registry.labs().items():
         for name, still in read_stills(slug).items():
@@ -83,7 +82,6 @@ def test_every_recording_has_an_opening_with_a_question_before_its_still():
             assert poster["from_us"] <= still.opening.at_us == poster["to_us"] - 1
 
 
-@pytest.mark.budgeted
 def test_a_simulated_opening_lies_within_the_stored_beginning():
     stills = [one for slug in catalog.slugs() for one in read_stills(slug).values()]
     moments = [one.opening.at_us for one in stills if one.opening]
@@ -97,7 +95,7 @@ def test_a_challenge_and_a_changed_figure_have_no_opening():
     assert not find_opening("queries", figure | {"challenge": {}}, {})
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_guide_that_is_watched_leaves_the_opening_for_the_beginning(stage):
     page = open_simulated(stage, WATCHED, Opening(5_000_000, hides=("p99",)))
     until(page, "p.runs.isAtOpening && p.viewer.now.t_us === 5000000")
@@ -146,7 +144,6 @@ def test_a_result_keeps_its_moment_after_a_return_and_in_the_workbench(stage):
     assert player(page, "p.clock.t_us") == said_us
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("run", ["left in the workbench", "expired"])
 def test_a_result_never_stands_over_another_run(stage, run):
     page = reach_first_result(stage)

@@ -43,7 +43,7 @@ def hurry(page: Any) -> None:
     page.evaluate("document.querySelector('lab-run').clock.speed = 5")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_reader_breaks_the_cluster_in_each_step_and_reads_what_came_of_it(page):
     act = page.get_by_role("button", name="Controls")
     for number, step in enumerate(STEPS, 1):

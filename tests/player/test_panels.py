@@ -22,7 +22,6 @@ def select(page: Any, which: str) -> None:
 # State machine
 
 
-@pytest.mark.budgeted
 def test_each_node_stands_in_its_state_and_the_last_transition_is_lit(stage: Any) -> None:
     page = shown(stage, "Roles", 0.35)
     expect(page.locator("[data-token]")).to_have_count(5)
@@ -84,7 +83,6 @@ def test_on_a_phone_the_arrows_carry_numbers_and_the_words_stand_below(stage: An
 # Source
 
 
-@pytest.mark.budgeted
 def test_the_handler_of_the_selected_message_is_marked_and_in_sight(stage: Any) -> None:
     page = shown(stage, "Source", 1.0)
     expect(page.locator(".code li").first).to_be_visible()
@@ -162,7 +160,7 @@ def rows(page: Any) -> list[str]:
     return page.locator(".event-list > li > button > span").all_inner_texts()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_events_are_found_by_node_and_by_words(stage: Any) -> None:
     page = shown(stage, "Events", 2.4)
     page.get_by_label("Node", exact=True).select_option("c2")
@@ -267,7 +265,6 @@ def test_a_row_is_made_again_where_its_event_is_another_of_the_same_number(stage
 # Checks and challenges
 
 
-@pytest.mark.budgeted
 def test_a_broken_promise_shows_its_evidence_and_lights_it(stage: Any) -> None:
     page = broken(stage)
     row = page.locator('.tab-panel .checks li[data-holds="false"]').first

@@ -44,7 +44,7 @@ def done(page: Any) -> None:
     )
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_tray_lists_what_is_under_way_the_next_thing_first(stage: Any) -> None:
     page = pending(stage)
     flight = player(
@@ -119,7 +119,6 @@ def test_a_message_is_delivered_at_once_and_the_ears_hear_it(stage: Any) -> None
     assert player(page, "p.clock.playing") is False
 
 
-@pytest.mark.budgeted
 def test_a_message_is_dropped_copied_and_delayed(stage: Any) -> None:
     page = pending(stage)
     seqs = player(
@@ -209,7 +208,7 @@ def test_what_was_just_stepped_to_can_be_acted_on(stage: Any) -> None:
     until(page, f"!p.viewer.now.state.flight.some((m) => m.seq === {seq})")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_what_is_no_longer_pending_gets_a_sentence(stage: Any) -> None:
     page = pending(stage)
     player(

@@ -32,7 +32,7 @@ def place(page: Any, thing: str, where: str, then: str) -> None:
     settle(page)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_shop_is_prepared_on_a_phone_and_survives_frankfurt_within_the_eu(stage: Any) -> None:
     page = opened(stage, "shop")
     for n in (1, 2, 3):
@@ -56,7 +56,6 @@ def test_the_shop_is_prepared_on_a_phone_and_survives_frankfurt_within_the_eu(st
     assert player(page, "p.viewer.now.state.goals['survive-in-the-eu'].progress") == 1
 
 
-@pytest.mark.budgeted
 def test_a_click_on_its_place_puts_the_replica_there_and_the_control_follows(stage: Any) -> None:
     page = opened(stage, "residency")
     button(page, "Place the replica in London").click()

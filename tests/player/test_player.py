@@ -87,7 +87,7 @@ def test_the_first_paint_is_a_cluster_at_work_and_no_run_exists(stage: Any) -> N
     assert stage.said == []
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_an_untouched_poster_starts_over_at_its_end(stage: Any) -> None:
     stage.open()
     ready(stage.page)
@@ -97,7 +97,7 @@ def test_an_untouched_poster_starts_over_at_its_end(stage: Any) -> None:
     assert stage.created == []
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_an_untouched_lab_plays_on_after_its_poster_without_a_run(stage: Any) -> None:
     name = stage.make(until_us=6_000_000)
     chunks = [json.loads(chunk.frame(0)) for _, chunk in stage.runs[name].chunks[1:]]
@@ -110,7 +110,6 @@ def test_an_untouched_lab_plays_on_after_its_poster_without_a_run(stage: Any) ->
     assert stage.created == []
 
 
-@pytest.mark.budgeted
 def test_playing_past_the_poster_makes_a_run_that_goes_on_from_it(stage: Any) -> None:
     stage.open()
     ready(stage.page)
@@ -188,7 +187,7 @@ def test_acting_where_one_had_already_watched_makes_a_branch_with_a_way_back(sta
     expect(stage.page.locator(".branch")).to_have_text(re.compile("^1 later try"))
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_run_stands_still_while_one_chooses_a_fault_and_then_plays_on(stage: Any) -> None:
     live(stage)
     run = player(stage.page, "p.session.run")
@@ -206,7 +205,7 @@ def test_the_run_stands_still_while_one_chooses_a_fault_and_then_plays_on(stage:
     expect(stage.page.locator(".branch")).not_to_contain_text("You acted in the past")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_who_looks_at_a_node_finds_the_run_where_it_was(stage: Any) -> None:
     live(stage)
     player(stage.page, "p.transport.play()")
@@ -220,7 +219,7 @@ def test_who_looks_at_a_node_finds_the_run_where_it_was(stage: Any) -> None:
     until(stage.page, "!p.view.popover.isOpen && !p.clock.playing")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_acting_before_what_the_scenario_does_later_is_not_called_the_past(stage: Any) -> None:
     stage.open()
     ready(stage.page)
@@ -246,7 +245,6 @@ def test_a_second_act_at_the_front_goes_into_the_same_run(stage: Any) -> None:
     ] == [(0, False), (1, False)]
 
 
-@pytest.mark.budgeted
 def test_a_refusal_is_told_where_the_act_was_asked_for(stage: Any) -> None:
     live(stage)
     stage.page.keyboard.press("2")
@@ -294,7 +292,7 @@ def test_links_are_cut_by_keyboard_alone_and_drawn_cut(stage: Any) -> None:
     expect(page.locator('[data-link="n1 n2"] .half.cut')).to_have_count(2)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_link_made_slow_says_how_slow(stage: Any) -> None:
     live(stage)
     page = stage.page
@@ -310,7 +308,7 @@ def test_a_link_made_slow_says_how_slow(stage: Any) -> None:
     expect(page.locator(".popover dl")).to_contain_text("latency 110 ms")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_an_action_that_needs_more_asks_for_it(stage: Any) -> None:
     live(stage)
     page = stage.page
@@ -326,7 +324,6 @@ def test_an_action_that_needs_more_asks_for_it(stage: Any) -> None:
 # Time
 
 
-@pytest.mark.budgeted
 def test_scrubbing_back_shows_the_earlier_moment_in_every_panel(stage: Any) -> None:
     stage.open(scenario="leader-crash")
     page = stage.page
@@ -368,7 +365,7 @@ def test_stepping_goes_from_event_to_event_and_says_each(stage: Any) -> None:
     assert player(page, "p.clock.t_us") == first
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_mark_on_the_timeline_and_a_row_of_the_events_lead_to_their_moment(stage: Any) -> None:
     live(stage, 3.0)
     page = stage.page
@@ -386,7 +383,7 @@ def test_a_mark_on_the_timeline_and_a_row_of_the_events_lead_to_their_moment(sta
     assert player(page, "p.clock.t_us") < mark
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_events_can_be_filtered_by_kind(stage: Any) -> None:
     live(stage, 1.0)
     page = stage.page
@@ -415,7 +412,6 @@ def test_after_a_reload_it_is_the_same_run_at_the_same_moment(stage: Any) -> Non
     assert player(stage.page, "p.clock.playing") is False
 
 
-@pytest.mark.budgeted
 def test_links_go_to_a_moment_and_start_a_run_with_other_parameters(stage: Any) -> None:
     stage.open(around=LINK.format('data-moment="12.5"'))
     ready(stage.page)
@@ -428,7 +424,6 @@ def test_links_go_to_a_moment_and_start_a_run_with_other_parameters(stage: Any) 
     assert stage.created[-1]["parameters"] == {"nodes": 7, "loss_percent": 5}
 
 
-@pytest.mark.budgeted
 def test_the_set_up_starts_a_run_of_ones_own(stage: Any) -> None:
     stage.open()
     ready(stage.page)
@@ -499,7 +494,7 @@ def test_what_follows_on_a_command_is_asked_for_again_where_its_worker_died(stag
     assert stage.said[-1]["kind"] == "need"
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_command_that_is_not_computed_is_said_to_be_waiting(stage: Any) -> None:
     live(stage)
     stage.worker_dies, stage.silent = True, {"need"}
@@ -510,7 +505,6 @@ def test_a_command_that_is_not_computed_is_said_to_be_waiting(stage: Any) -> Non
     expect(stage.page.locator(".say .line")).not_to_contain_text("is waiting", timeout=20_000)
 
 
-@pytest.mark.budgeted
 def test_where_no_run_can_be_made_it_says_so_and_offers_to_try_again(stage: Any) -> None:
     stage.open(around=LINK.format('data-step="heal"'))
     ready(stage.page)
@@ -525,7 +519,7 @@ def test_where_no_run_can_be_made_it_says_so_and_offers_to_try_again(stage: Any)
     expect(stage.page.locator(".say .line")).to_contain_text("No link")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_run_that_is_gone_says_so_and_offers_a_new_one(stage: Any) -> None:
     stage.open(run="11111111-1111-4111-8111-111111111111")
     expect(stage.page.locator(".banner")).to_contain_text("This run no longer exists.")
@@ -533,7 +527,7 @@ def test_a_run_that_is_gone_says_so_and_offers_a_new_one(stage: Any) -> None:
     expect(stage.page.locator("lab-run .node")).to_have_count(5)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_silent_worker_is_told_and_asked_again(stage: Any) -> None:
     live(stage, 1.0)
     stage.silent = {"need"}
@@ -545,7 +539,7 @@ def test_a_silent_worker_is_told_and_asked_again(stage: Any) -> None:
     until(stage.page, "p.playback.here && p.viewer.now.t_us >= 40000000")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(("speed", "lead_us"), [(0.1, 500_000), (1, 2_000_000)])
 def test_the_lead_follows_the_speed(stage: Any, speed: float, lead_us: int) -> None:
     live(stage)
@@ -556,7 +550,7 @@ def test_the_lead_follows_the_speed(stage: Any, speed: float, lead_us: int) -> N
     assert need["until_us"] == 19_900_000 + lead_us + 1
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_stall_and_the_wait_after_a_click_are_reported(stage: Any) -> None:
     live(stage, 1.0)
     stage.silent = {"need"}
@@ -569,7 +563,7 @@ def test_a_stall_and_the_wait_after_a_click_are_reported(stage: Any) -> None:
     stage.hears(lambda: 1 in [frame["revision"] for frame in stage.waits])
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_run_that_reached_its_end_stops_and_can_be_played_again(stage: Any) -> None:
     stage.until_us_max = 8_000_000
     live(stage, 7.0)
@@ -581,7 +575,6 @@ def test_a_run_that_reached_its_end_stops_and_can_be_played_again(stage: Any) ->
     until(stage.page, "p.clock.playing")
 
 
-@pytest.mark.budgeted
 def test_far_from_the_front_chunks_are_sought_and_nothing_is_missing(stage: Any) -> None:
     live(stage)
     player(stage.page, "(p.session.store.keep = 12)")
@@ -598,7 +591,7 @@ def test_far_from_the_front_chunks_are_sought_and_nothing_is_missing(stage: Any)
 # Off-screen, reduced motion, keys, small screens
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_out_of_sight_nothing_runs_and_nothing_is_asked_for(stage: Any) -> None:
     stage.open(around="{lab}" + '<div id="far"></div>')
     stage.page.locator("#far").evaluate("(far) => (far.style.height = '4000px')")
@@ -615,7 +608,7 @@ def test_out_of_sight_nothing_runs_and_nothing_is_asked_for(stage: Any) -> None:
     assert player(stage.page, "p.frames.raf") == 0
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_lab_below_the_fold_has_its_first_picture_already(stage: Any) -> None:
     stage.page.set_viewport_size({"width": 800, "height": 300})
     stage.open(around="<p>Words.</p>" * 60 + "{lab}")
@@ -711,7 +704,6 @@ def test_nothing_is_wider_than_the_screen(stage: Any, width: int, theme: str) ->
     assert cluster["width"] >= stage.page.locator("lab-run").bounding_box()["width"] * 0.5
 
 
-@pytest.mark.budgeted
 def test_it_cleans_up_when_it_leaves_the_page(stage: Any) -> None:
     live(stage)
     stage.page.evaluate(

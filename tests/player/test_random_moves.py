@@ -22,7 +22,6 @@ def list_kinds_of_steps(guide, block):
     return {name for step in guide.steps for name in options if getattr(step, name)}
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("seed", range(WALKS))
 @pytest.mark.parametrize(("guide", "block"), covering(GUIDES, list_kinds_of_steps))
 def test_a_guide_can_be_finished_after_random_moves(engine_reader, guide, block, seed):

@@ -10,7 +10,6 @@ from tests.player.panel_page import a_run, scrub, tab
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.budgeted
 def test_a_point_for_each_half_second_up_to_the_playhead(stage: Any) -> None:
     a_run(stage, "capacity", "stress-test", 5)
     scrub(stage.page, 4.2)
@@ -24,7 +23,7 @@ def test_a_point_for_each_half_second_up_to_the_playhead(stage: Any) -> None:
     expect(stage.page.locator(".scatter-said")).to_contain_text("Workers: 40.")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_box_that_tells_no_load_shows_none(stage: Any) -> None:
     a_run(stage, "capacity", "hidden", 3)
     scrub(stage.page, 2.2)

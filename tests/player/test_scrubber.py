@@ -57,7 +57,6 @@ def test_the_reader_steps_through_moments_and_the_description_follows(reader):
     expect(words.get_by_role("row", name="Server 2 broken")).to_be_attached()
 
 
-@pytest.mark.budgeted
 def test_a_tap_finds_its_moment_and_a_drag_stops_at_the_present(reader):
     page, present_us = reader.page, read_time(reader)
     page.locator(".scrubber").get_by_text("Break server 2").click()
@@ -88,7 +87,7 @@ def test_a_setting_that_discards_the_readers_moves_says_so(engine_reader):
     expect(engine_reader.page.locator(".figure-notice")).to_contain_text("started again")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_replay_stops_at_the_guides_result_and_next_returns_there(engine_reader, speed):
     reader, result_us = engine_reader, read_time(engine_reader)
     press(reader, "Home")
@@ -100,7 +99,7 @@ def test_a_replay_stops_at_the_guides_result_and_next_returns_there(engine_reade
     assert read_time(reader) == result_us
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_past_fulfils_no_step_and_a_move_there_can_be_undone(engine_reader, speed):
     reader, result_us = engine_reader, read_time(engine_reader)
     reader.click(f"{STRIP} button")

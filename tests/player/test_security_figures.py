@@ -41,7 +41,7 @@ def play(reader, slug, name, *moves):
     return reader.page.locator(".figure-picture")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("defence", "page", "gate", "has_cookie"),
     [
@@ -56,7 +56,7 @@ def test_the_cookie_travels_with_a_forged_form(engine_reader, defence, page, gat
     assert picture.page.evaluate(BLOCKED_AT) == gate
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("forgery", "gate"),
     [("Self-signed", "Chain"), ("Other name", "Name"), ("Copied", "Private key")],
@@ -66,7 +66,7 @@ def test_a_forged_certificate_stops_at_the_check_that_it_fails(engine_reader, fo
     assert play(engine_reader, "crypto", "certificates", *moves).page.evaluate(BLOCKED_AT) == gate
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_refusal_is_cleared_when_its_check_is_turned_off(engine_reader):
     attack = ("attack", "Ask for Bob's order")
     assert play(engine_reader, "access", "layers", attack).page.evaluate(BLOCKED_AT) == "Gateway"
@@ -90,7 +90,7 @@ GATES = [
 ]
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("slug", "name", "gate", "value"),
     covering(GATES, lambda slug, *_: {slug}),
@@ -108,7 +108,7 @@ def test_a_tap_on_a_gate_moves_its_control(engine_reader, slug, name, gate, valu
     assert page.locator(target).get_attribute("aria-label") != label
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_gate_is_no_button_if_the_lesson_leaves_its_control_out(engine_reader):
     engine_reader.open("access", figure_of(find("access").info(), "stride", controls=["threat"]))
     assert not engine_reader.page.locator('[data-target^="gate"]').count()
@@ -145,7 +145,7 @@ def test_nothing_marks_the_break_in_before_the_reader_responds(engine_reader):
     assert picture.page.locator("[data-number=leaving] b").text_content() == "0"
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_refused_part_of_a_burst_is_in_plain_sight_on_a_phone(engine_reader):
     picture = play(engine_reader, "ratelimit", "token-bucket")
     engine_reader.resize(390, 800)
@@ -159,7 +159,7 @@ def test_the_refused_part_of_a_burst_is_in_plain_sight_on_a_phone(engine_reader)
         assert min(cross["x"] for cross in crosses) > client["x"] + client["width"] / 2 + 30
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_no_common_position_of_the_sliders_reaches_zero_trust():
     figure = next(one for one in find("access").figures if one.name == "intruder")
     solution = {"encryption": "wires", "grant": "one", "callers": "orders"}
@@ -167,7 +167,7 @@ def test_no_common_position_of_the_sliders_reaches_zero_trust():
     assert places == [2, 1, 2]
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_each_letter_of_stride_keeps_the_outcome_of_its_attack(engine_reader):
     picture = play(engine_reader, "access", "stride", ("gateway_checks", "Login"))
     for threat in ("spoofing", "disclosure"):
@@ -176,7 +176,7 @@ def test_each_letter_of_stride_keeps_the_outcome_of_its_attack(engine_reader):
     assert {"S ✓ stopped", "T", "I ✗ worked"} <= set(picture.locator("text").all_text_contents())
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("name", "target", "shown"),
     [
@@ -191,7 +191,7 @@ def test_a_click_in_the_picture_sends_its_request(engine_reader, name, target, s
     assert shown in picture.text_content()
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_security_lesson_has_at_most_three_controls_in_a_figure_if_each_button_counts():
     lesson = next(file for file in course_files.read_all() if file.number == "8.8")
     for block in (one for one in lesson.text.labs if one.view):

@@ -63,7 +63,7 @@ def course(
     )
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_message_is_drawn_as_far_as_it_has_come(blank: Any) -> None:
     assert course(blank, "delivered", 150)["points"] == [[100, 0], [150, 0.5]]
     assert course(blank, "delivered", 150)["arrived"] is False
@@ -146,7 +146,6 @@ def test_lives_of_nodes_have_no_hole_and_meet_from_chunk_to_chunk(
     assert statuses == {"up", "down"}
 
 
-@pytest.mark.budgeted
 def test_a_line_for_each_node_and_arrows_marks_and_faults_up_to_the_playhead(stage: Any) -> None:
     page = shown(stage, 2.55)
     expect(page.locator(".st-names b")).to_have_text(
@@ -330,7 +329,7 @@ def test_its_colours_are_the_themes(stage: Any, theme: str) -> None:
     until(page, f"panel.picture.colours.get('--role-leader') === {token}")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_chunk_that_was_replaced_leaves_nothing_behind(
     blank: Any, chunks: list[dict[str, Any]]
 ) -> None:

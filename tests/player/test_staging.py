@@ -41,7 +41,7 @@ def test_a_part_arrives_with_its_step_and_is_announced(engine_reader):
     assert "Algorithm" in read_tree(reader)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("step", "shown"),
     [
@@ -54,7 +54,7 @@ def test_a_step_that_may_need_a_part_has_it(engine_reader, step, shown):
     assert shown in read_tree(engine_reader)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_pictures_parts_are_hidden_from_its_description_until_the_menu_shows_them(engine_reader):
     reader, page = engine_reader, engine_reader.page
     open_solver(reader, "rollout")
@@ -67,7 +67,7 @@ def test_a_pictures_parts_are_hidden_from_its_description_until_the_menu_shows_t
     assert 'button "Deploy v3"' in tree and "Max surge: 2" in tree
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_paper_gets_the_whole_figure(engine_reader):
     open_solver(engine_reader, "rollout")
     picture = engine_reader.page.locator(".figure-picture > svg")
@@ -76,7 +76,7 @@ def test_paper_gets_the_whole_figure(engine_reader):
         assert ("Max surge" in picture.text_content()) == is_whole
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize("width", [390, 1440])
 def test_a_comment_a_hint_and_a_result_leave_the_picture_where_it_is(engine_reader, width):
     reader, page = engine_reader, engine_reader.page
@@ -100,7 +100,6 @@ def test_a_comment_a_hint_and_a_result_leave_the_picture_where_it_is(engine_read
     assert player(page, place) == before
 
 
-@pytest.mark.budgeted
 def test_a_step_marks_its_control_and_a_result_lights_up_its_node(engine_reader):
     reader, page = engine_reader, engine_reader.page
     speed, marked = open_guide(reader, SLOW_THEN_P99), page.locator(".pointed")
@@ -116,7 +115,7 @@ def test_a_step_marks_its_control_and_a_result_lights_up_its_node(engine_reader)
     assert ring["x"] < title["x"] < title["x"] + title["width"] < ring["x"] + ring["width"]
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_goal_does_not_mark_its_solution(engine_reader):
     open_guide(engine_reader, STEPS.replace("{needs: speed}", "{needs: p99} {goal}"))
     engine_reader.call("draw")

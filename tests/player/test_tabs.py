@@ -20,7 +20,7 @@ def opened(stage: Any, lab: str, width: int, height: int = 900) -> Any:
     return stage.page
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(("lab", "width"), [("raft", 1440), ("sharding", 768), ("caching", 360)])
 def test_every_panel_is_in_a_group_of_few(stage: Any, lab: str, width: int) -> None:
     page = opened(stage, lab, width)
@@ -45,7 +45,7 @@ def test_arrows_go_round_a_group_and_a_group_remembers_its_panel(stage: Any) -> 
     expect(page.get_by_role("tabpanel")).to_have_accessible_name(last)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_first_steps_of_a_lab_are_buttons_on_its_picture(stage: Any) -> None:
     page = opened(stage, "raft", 1440)
     steps = find("raft").steps[:3]
@@ -64,7 +64,6 @@ def test_one_challenge_is_shown_at_a_time(stage: Any) -> None:
     expect(page.locator(".challenge:visible")).to_contain_text(second.brief)
 
 
-@pytest.mark.budgeted
 def test_a_scenario_opens_its_panel(stage: Any) -> None:
     stage.lab = "streams"
     stage.open(scenario="tunnel")

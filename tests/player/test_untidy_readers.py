@@ -20,7 +20,7 @@ from tests.player.readers import BrowserReader
 FIGURE_IS_UNCOVERED = "(px) => document.querySelector('lab-run').getBoundingClientRect().top > -px"
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_next_steps_move_counts_without_a_click_on_next(engine_reader):
     reader, speed = engine_reader, open_guide(engine_reader, STEPS)
     reader.operate(speed, option_for(speed, "speed >= 4"))
@@ -30,7 +30,7 @@ def test_the_next_steps_move_counts_without_a_click_on_next(engine_reader):
     assert reader.read()["words"] == "Done."
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_perfect_first_move_solves_its_own_step_and_is_not_called_a_loss(engine_reader):
     reader, page = engine_reader, engine_reader.page
     solver = open_solver(reader, "handover")
@@ -109,7 +109,7 @@ def test_a_leader_on_an_island_counts_the_logs_that_the_picture_shows(engine_rea
     expect(engine_reader.page.locator(".figure-picture svg")).to_contain_text("stored on 2")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_right_tap_is_acknowledged_before_its_effect(engine_reader):
     solver, receipt = (
         open_solver(engine_reader, "checkout"),
@@ -133,7 +133,7 @@ def test_the_autoscalers_goal_is_not_shown_over_the_readers_failures(engine_read
     expect(page.locator(".figure-picture > svg path.tone-bad")).to_have_count(0)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_going_on_uncovers_a_picture_that_was_scrolled_under_the_strip(stage):
     reader, page = BrowserReader(stage), stage.page
     speed = open_guide(reader, STEPS)

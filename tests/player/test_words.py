@@ -34,7 +34,6 @@ def said(stage: Any, slug: str, module: str, script: str, argument: Any = None) 
 # Broken promises
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("slug", catalog.slugs())
 def test_every_promise_has_a_name_for_its_failure(slug: str) -> None:
     lab = find(slug).info()
@@ -43,7 +42,6 @@ def test_every_promise_has_a_name_for_its_failure(slug: str) -> None:
         assert not promise["failure"].endswith("."), "the checker's text follows"
 
 
-@pytest.mark.budgeted
 def test_a_broken_promise_is_named_by_its_failure(stage: Any) -> None:
     page = broken(stage)
     first, named = "Two servers applied different commands", "A leader lacks a committed entry"
@@ -128,7 +126,6 @@ def list_description_keys(slug: str) -> set[str]:
     return {key for told in (*lab.messages.values(), *lab.notes.values()) for key in told}
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("slug", covering_labs(catalog.slugs(), list_description_keys))
 def test_every_event_has_a_sentence_without_a_name_of_the_code(stage: Any, slug: str) -> None:
     found = every_event(slug)
@@ -148,7 +145,7 @@ def test_every_event_has_a_sentence_without_a_name_of_the_code(stage: Any, slug:
         assert not strange, (name, sentence)
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_evidence_says_what_changed_and_which_message_brought_it(stage: Any) -> None:
     page = broken(stage)
     first = page.locator(".checks .evidence li").first
@@ -209,7 +206,6 @@ def test_a_new_shard_is_no_fault(stage: Any) -> None:
 # Two runs side by side
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("slug", catalog.slugs())
 def test_runs_are_compared_by_numbers_that_the_lab_has(slug: str) -> None:
     lab = find(slug)
@@ -224,7 +220,7 @@ def test_runs_are_compared_by_numbers_that_the_lab_has(slug: str) -> None:
             assert one.get("sum") in fields or one["metric"] in metrics, one
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_node_with_a_label_is_not_called_by_its_name_in_the_code(stage: Any) -> None:
     stage.open(around="<p>Nothing here.</p>")
     said = stage.page.evaluate(

@@ -39,7 +39,6 @@ def away(a, b):
     return ((a["x"] - b["x"]) ** 2 + (a["y"] - b["y"]) ** 2) ** 0.5
 
 
-@pytest.mark.budgeted
 def test_regions_stand_on_the_land_where_they_are(atlas):
     pins = {name: region["pin"] for name, region in player(atlas, REGIONS).items()}
     dallas, frankfurt, tokyo = (pins[name] for name in ("dallas", "frankfurt", "tokyo"))
@@ -50,7 +49,7 @@ def test_regions_stand_on_the_land_where_they_are(atlas):
     assert player(atlas, ON_LAND, [*places, atlantic]) == [True, True, False]
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize("width", [1440, 768, 390])
 def test_each_node_stands_in_its_region_and_no_region_covers_another(atlas, width):
     atlas.set_viewport_size({"width": width, "height": 844})
@@ -76,7 +75,7 @@ def test_each_node_stands_in_its_region_and_no_region_covers_another(atlas, widt
             )
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_one_arrow_leads_from_region_to_region_with_its_length(atlas):
     said = player(
         atlas,
@@ -89,7 +88,7 @@ def test_one_arrow_leads_from_region_to_region_with_its_length(atlas):
     }
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_quiet_run_that_shows_every_request_has_its_links_too(stage, catalogue):
     a_run(stage, "atlas", "steady", 3, rate_per_s=9)
     scrub(stage.page, 2.5)

@@ -37,7 +37,6 @@ def test_a_remedy_uses_only_what_its_chapter_has_opened():
     )
 
 
-@pytest.mark.budgeted
 def test_retries_move_to_the_layer_that_covers_both_crashes():
     brief = briefs()["shop-6"]
     design = shop.make_start(brief)
@@ -46,7 +45,7 @@ def test_retries_move_to_the_layer_that_covers_both_crashes():
     assert "On the wire from Shop to Database, set “Attempts” to 1." in steps
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("slug", "part"),
     [
@@ -69,7 +68,7 @@ def test_the_start_of_a_chapter_is_repaired(slug):
     repair(shop.make_start(briefs()[slug]), briefs()[slug])
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_dear_remedy_says_so_and_a_hopeless_design_gets_none():
     design, brief = lacking("shortener", "links", {"machines": 1}), briefs()["shortener"]
     poor = replace(brief, budget_dollars=9, days=brief.days[-1:])

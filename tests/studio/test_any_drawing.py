@@ -95,7 +95,6 @@ def test_a_run_with_edits_and_faults_is_the_same_from_every_checkpoint(case):
     assert run.digest == played.run.digest
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 @cases(27)
 def test_fixes_end_in_a_design_in_which_every_request_has_a_route(case):
@@ -113,8 +112,7 @@ def test_fixes_end_in_a_design_in_which_every_request_has_a_route(case):
     assert not [why for crowd in generators for why in crowd.memory.reasons if "no route" in why]
 
 
-@pytest.mark.budgeted
-@pytest.mark.slow
+@pytest.mark.full
 @cases(150)
 def test_every_missed_day_has_a_cause_on_the_board(case):
     rng, brief, design = start(case)

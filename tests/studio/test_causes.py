@@ -38,7 +38,6 @@ def test_the_same_design_with_a_short_timeout_gets_full_marks():
     assert judge(textbook(timeout_ms=200), briefs()["shortener"], explain=False).mark_percent == 100
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("slug", "id", "values", "name", "words"),
     [
@@ -78,7 +77,6 @@ def test_a_wrong_setting_is_named_and_its_remedy_saves_the_run(slug, id, values,
     assert any(play(one, brief, day, 1, scenario.turn).result.met for one in named)
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(
     ("slug", "id", "name", "words"),
     [

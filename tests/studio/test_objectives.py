@@ -29,7 +29,6 @@ def shown(played):
     return next(iter(played.simulation.processes.values())).snapshot
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", [*list_standalone(), "free-play"])
 def test_a_reference_design_keeps_every_promise_on_an_ordinary_day_and_a_hard_one(slug):

@@ -95,7 +95,7 @@ def check_fairness(night, design, brief, known, replayed=()):
     assert verdict.cost_dollars == night.repair_dollars <= night.budget_dollars
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_night_of_a_new_kind_is_fair_and_a_resumed_search_plays_no_run_again(monkeypatch):
     known, reports = {}, []
     had = list_others("dead-worker")
@@ -116,7 +116,7 @@ def test_a_night_of_a_new_kind_is_fair_and_a_resumed_search_plays_no_run_again(m
             assert not find_night(OURS, CALM, accepted=had, known=dict(known)).night, check
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_an_outage_without_an_affordable_repair_is_no_night_and_the_search_says_so():
     known = {}
     poor, skipped = replace(CALM, budget_dollars=240), list_others("dead-worker")

@@ -10,11 +10,10 @@ from collections import Counter
 from pathlib import Path
 
 from academy.operations.launch.terminal import say
-from academy.operations.testing.pytest_budget import REMEDY
 from academy.operations.testing.pytest_durations import LEFT, RECORDED, read_seconds
 from academy.runtime.paths import ROOT
 
-TIERS = ("quick", "slow", "budgeted")
+TIERS = ("quick", "slow")
 FILES_MAX = 10
 GROWTH_MIN_S = 5
 
@@ -34,25 +33,9 @@ def describe_growth(now: Counter[str], recorded: Counter[str]) -> list[str]:
     ]
 
 
-def describe_tests(ended: dict[str, int], outcomes: Counter[str], total_s: int) -> list[str]:
-    """The last line counts all runs of pytest, since the last of them may have reached no test."""
-    lines = []
-    if "budgeted" in ended:
-        guards_s, unreached = total_s - ended["budgeted"], outcomes["unreached"]
-        lines += [
-            f"The guards ended after {guards_s / 60:.1f} minutes.",
-            f"Budgeted tests that were not reached: {unreached}. {REMEDY}"
-            if unreached
-            else "All budgeted tests were reached.",
-        ]
-    elif "slow" in ended:
-        lines.append(f"The guards left no time for any budgeted test. {REMEDY}")
-    if outcomes:
-        failed = outcomes["failed"] + outcomes["error"]
-        lines.append(
-            f"tests: {outcomes['passed']} passed, {failed} failed, {outcomes['skipped']} skipped"
-        )
-    return lines
+def describe_tests(outcomes: Counter[str]) -> str:
+    failed = outcomes["failed"] + outcomes["error"]
+    return f"tests: {outcomes['passed']} passed, {failed} failed, {outcomes['skipped']} skipped"
 
 
 def has_new_durations(tier: str, total_s: int) -> bool:
@@ -69,8 +52,8 @@ def report(stages: str, tally: str, total_s: int) -> None:
     if tiers := [tier for tier in TIERS if has_new_durations(tier, total_s)]:
         now, recorded = (read_seconds(ROOT / folder, tiers) for folder in (LEFT, RECORDED))
         say("\n".join(describe_growth(now, recorded)))
-    for line in describe_tests(ended, Counter(tally.split()), total_s):
-        say(line)
+    if outcomes := Counter(tally.split()):
+        say(describe_tests(outcomes))
 
 
 if __name__ == "__main__":

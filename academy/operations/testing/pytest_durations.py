@@ -2,7 +2,8 @@
 
 A run prints the longest of both, and lists the fixtures in `.durations/`. Only a run of a whole
 tier leaves the list of its files there, so a copy in `tests/durations/` is never that of a partial
-run. Those copies decide which files start first.
+run. Those copies decide which files start first. With `--tally`, the last line of `.ci/run` can
+count the tests of all its stages.
 """
 
 import os
@@ -15,7 +16,6 @@ from typing import Any
 
 import pytest
 
-from academy.operations.testing.pytest_budget import is_past_deadline
 from academy.operations.testing.pytest_tiers import VARIABLE, tier_of
 
 LEFT = Path(".durations")
@@ -25,6 +25,13 @@ SELECTORS = (
     *("file_or_dir", "keyword", "markexpr", "lf", "stepwise", "part"),
     *("deselect", "ignore", "ignore_glob", "setuponly"),
 )
+OUTCOMES = ("passed", "failed", "error", "skipped")
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption(
+        "--tally", type=Path, metavar="FILE", help="append each test's outcome to this file"
+    )
 
 
 def recorded_seconds(root: Path) -> Counter[str]:
@@ -105,12 +112,16 @@ class Durations:
                 for line in format_list(seconds)[: min(long_count, PRINTED_MAX)]:
                     terminalreporter.line(line)
                 terminalreporter.line(f"{sum(seconds.values()):5.0f} s  in all")
+        if tally := terminalreporter.config.option.tally:
+            stats = terminalreporter.stats
+            with tally.open("a") as file:
+                file.writelines(f"{one}\n" for one in OUTCOMES for _ in stats.get(one, ()))
 
 
 def is_whole(session: pytest.Session, exitstatus: int) -> bool:
     has_ended = exitstatus in (pytest.ExitCode.OK, pytest.ExitCode.TESTS_FAILED)
     is_selection = any(session.config.getoption(name, None) for name in SELECTORS)
-    was_stopped = session.shouldfail or session.shouldstop or is_past_deadline(session.config)
+    was_stopped = session.shouldfail or session.shouldstop
     return has_ended and not (is_selection or was_stopped)
 
 

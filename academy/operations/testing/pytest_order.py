@@ -2,8 +2,7 @@
 
 The tests of a file stay together, because they share fixtures. Files with a browser come last in
 either order: from the first such test on, Playwright's loop runs in the main thread, and no test
-can start its own. Only a run of the budgeted tests mixes them with the others, or it would be the
-browser's tests that CI never has time for.
+can start its own.
 """
 
 import os
@@ -54,10 +53,9 @@ def pytest_collection_modifyitems(
     with_browser = {
         get_file(item) for item in items if "playwright" in getattr(item, "fixturenames", ())
     }
-    last = set() if os.environ.get(VARIABLE) == "budgeted" else with_browser
     seconds = recorded_seconds(config.rootpath)
     ranks = {
-        file: (file in last, -seconds[file] if seed is None else draw(file), file)
+        file: (file in with_browser, -seconds[file] if seed is None else draw(file), file)
         for file in set(map(get_file, items))
     }
     items.sort(key=lambda item: ranks[get_file(item)])

@@ -1,13 +1,11 @@
 """A pytest plug-in that leaves out the tiers that were not asked for, and names them.
 
-A test is quick, slow, budgeted or full. The first two are the guards, which CI always runs, and it
-runs the budgeted ones while it has time. Soak has no tests of its own: it only raises the numbers
-of seeds and rounds in `tests/tiers.py`.
+A test is quick, slow or full, and CI runs the first two. Soak has no tests of its own: it only
+raises the numbers of seeds and rounds in `tests/tiers.py`.
 """
 
 import argparse
 import os
-import re
 from collections.abc import Generator
 from pathlib import Path
 
@@ -15,11 +13,9 @@ import pytest
 
 VARIABLE = "ACADEMY_TEST_TIERS"  # tests read it while they are imported
 FLAGS = {
-    "--slow": ("slow budgeted", "run the rest of CI's tests instead of the quick ones"),
-    "--slow-guards": ("slow", "run only the slow tests that CI never leaves out"),
-    "--budgeted": ("budgeted", "run only the slow tests that CI runs if it has time"),
-    "--full": ("quick slow budgeted full", "run every distinct case once"),
-    "--soak": ("quick slow budgeted full soak", "run everything, with many more seeds and rounds"),
+    "--slow": ("slow", "run the rest of CI's tests instead of the quick ones"),
+    "--full": ("quick slow full", "run every distinct case once"),
+    "--soak": ("quick slow full soak", "run everything, with many more seeds and rounds"),
 }
 COMMAND = "python3 manage.py test"
 TIERS = {
@@ -27,8 +23,6 @@ TIERS = {
     "slow": f"the rest of CI: {COMMAND} --slow",
     "full": f"every further case: {COMMAND} --full",
 }
-BUDGETED = f"the slow tests that are no guards: {COMMAND} --budgeted"
-MAIN_LABS = {"raft", "sharding", "caching"}
 SOAK = f"more seeds and rounds: {COMMAND} --soak"
 QUICK = b"mark.quick"
 IN_ANY_TIER = pytest.StashKey[bool]()  # on a test that another plug-in wants to run
@@ -43,24 +37,15 @@ def choose_tiers(options: argparse.Namespace) -> str:
     """Tests that somebody selects run whether they are quick or slow."""
     selectors = ("file_or_dir", "keyword", "markexpr", "lf")
     is_selection = any(getattr(options, name, None) for name in selectors)
-    return options.tiers or ("quick slow budgeted" if is_selection else "quick")
+    return options.tiers or ("quick slow" if is_selection else "quick")
 
 
 def tier_of(item: pytest.Item) -> str:
     """The closest marker decides, except that any test can have cases in the full tier."""
-    names = ["full" if marker.name == "soak" else marker.name for marker in item.iter_markers()]
+    names = [marker.name for marker in item.iter_markers()]
     if "full" in names[: len(item.own_markers)]:
         return "full"
-    tier = next((name for name in names if name in TIERS), "slow")
-    return "budgeted" if tier == "slow" and is_budgeted(item) else tier
-
-
-def is_budgeted(item: pytest.Item) -> bool:
-    """A file cannot say so for its tests, because one that is added later must be a guard. So is
-    a test that has one of the main labs in its path, its name or the id of its case.
-    """
-    is_marked = any(marker.name == "budgeted" for marker in item.own_markers)
-    return is_marked and MAIN_LABS.isdisjoint(re.findall("[a-z]+", item.nodeid))
+    return next((name for name in names if name in TIERS), "slow")
 
 
 def pytest_ignore_collect(collection_path: Path) -> bool | None:
@@ -96,9 +81,7 @@ def pytest_collection_modifyitems(
 @pytest.hookimpl(trylast=True)
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     wanted = os.environ[VARIABLE].split()
-    tiers = TIERS | {"budgeted": BUDGETED, "soak": SOAK}
-    if "slow" not in wanted:
-        del tiers["budgeted"]  # --slow includes them
+    tiers = TIERS | {"soak": SOAK}
     if others := [words for tier, words in tiers.items() if tier not in wanted]:
         terminalreporter.section("not in this run")
         for words in others:

@@ -284,7 +284,7 @@ def doubted(seed, students, wrong=None):
     }
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 @pytest.mark.parametrize("students", sample([10, 30, 100]))
 def test_no_sound_key_is_accused_in_twenty_classes(students):
     assert not any(doubted(seed, students) for seed in range(20))
@@ -652,7 +652,6 @@ def elect(publish, taught, person):
     return schedule, played
 
 
-@pytest.mark.budgeted
 def test_where_a_class_gets_stuck_in_a_lab(elect, as_user, instructor):
     """Four met it, in one run or several; five began one to five runs and never did; three never
     began, one of whom met it later.
@@ -673,7 +672,6 @@ def test_where_a_class_gets_stuck_in_a_lab(elect, as_user, instructor):
     assert "5 students began this challenge and did not meet it. The median is 3 runs." in text
 
 
-@pytest.mark.budgeted
 def test_a_class_that_met_everything_it_began_is_stuck_nowhere(elect):
     schedule, played = elect
     for n in range(12):
@@ -812,7 +810,7 @@ def test_more_students_and_quizzes_take_no_more_queries(publish, simulate, as_us
     assert max(counts[1]) < 25
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_cold_cache_is_filled_over_a_few_requests(
     publish, taught, person, as_user, instructor, monkeypatch
 ):
@@ -840,7 +838,7 @@ def test_a_cold_cache_is_filled_over_a_few_requests(
 # --- the simulated class ---
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_simulated_class_went_through_the_doors(publish, simulate):
     publish(*(single(n, "b") for n in range(1, 5)), others())
     schedule = simulate(students=12)
@@ -938,7 +936,7 @@ def test_who_acts_before_the_scenario_does_goes_on_in_a_branch(
     assert GradeEvent.objects.get().fraction == 1
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_the_same_seed_makes_the_same_answers(publish, simulate):
     """Those to a question that everybody is asked: what a pool draws is the site's own dice."""
     publish(*(single(n, "b") for n in range(1, 5)))
@@ -958,7 +956,7 @@ def test_the_same_seed_makes_the_same_answers(publish, simulate):
     assert once != answered("Three", "--seed", "8")
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_second_call_goes_on_and_students_learn(publish, simulate, capsys):
     publish(*(single(n, "b") for n in range(1, 6)))
     simulate(students=8)
@@ -978,7 +976,7 @@ def test_a_second_call_goes_on_and_students_learn(publish, simulate, capsys):
     assert "10 students, 0 new attempts" in capsys.readouterr().out
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_who_knows_is_right_and_who_does_not_is_not(publish):
     publish(single(1, "b"), others())
     for version in QuestionVersion.objects.select_related("question"):

@@ -118,7 +118,6 @@ def damaged(data, damage):
     return data
 
 
-@pytest.mark.budgeted
 @examples
 @given(st.sampled_from([documents.WORD_CLIPBOARD, documents.GOOGLE_CLIPBOARD]), DAMAGE)
 def test_a_damaged_page_is_read_as_a_valid_lesson_or_refused(page, damage):
@@ -126,7 +125,6 @@ def test_a_damaged_page_is_read_as_a_valid_lesson_or_refused(page, damage):
         shown(convert(damaged(page.encode(), damage), "a.html").text)
 
 
-@pytest.mark.budgeted
 @examples
 @given(st.data())
 def test_a_word_file_that_lacks_any_element_or_attribute_is_read_or_refused(data):
@@ -140,7 +138,6 @@ def test_a_word_file_that_lacks_any_element_or_attribute_is_read_or_refused(data
         assert "Majority" in shown(convert(documents.zipped(parts), "a.docx").text).text
 
 
-@pytest.mark.budgeted
 @examples
 @given(st.sampled_from(pictures.FORMATS), DAMAGE)
 def test_a_damaged_picture_is_encoded_anew_or_refused(kind, damage):
@@ -151,7 +148,6 @@ def test_a_damaged_picture_is_encoded_anew_or_refused(kind, damage):
             assert image.size == (made.width, made.height)
 
 
-@pytest.mark.budgeted
 @examples
 @given(
     st.tuples(st.integers(1, 12), st.integers(1, 12)),

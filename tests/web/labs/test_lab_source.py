@@ -51,7 +51,6 @@ def test_only_the_labs_own_files_are_told_and_none_of_its_tests(raft, root):
     assert not any("test" in name or ".." in name for name in names)
 
 
-@pytest.mark.budgeted
 def test_every_message_leads_to_the_function_that_handles_it(raft):
     spots = raft["handlers"]["server"]["messages"]
     assert {name: (spot["file"], spot["name"]) for name, spot in spots.items()}[
@@ -103,7 +102,6 @@ def list_packages(slug):
     return {message.__module__.split(".")[1] for message in catalog.find(slug).messages}
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", covering_labs(catalog.slugs(), list_packages))
 def test_every_lab_tells_its_source_and_every_spot_is_in_it(client, slug):
@@ -122,7 +120,7 @@ def test_every_lab_tells_its_source_and_every_spot_is_in_it(client, slug):
     assert any(kind["messages"] for kind in told["handlers"].values())
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_servers_of_each_class_have_their_own_handlers(client):
     told = client.get("/labs/transactions/source/").json()
     key = told["classes"]["coordinator"][0]  # the defaults have none

@@ -475,8 +475,7 @@ def test_no_route_of_the_course_relies_on_a_page_that_it_skipped():
     }
 
 
-@pytest.mark.budgeted
-@pytest.mark.slow
+@pytest.mark.full
 def test_next_alone_leads_from_the_home_page_through_all_of_essentials(client, alice):
     put_course(searchable=False)
     walked = walk(client)

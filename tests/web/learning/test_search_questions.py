@@ -196,7 +196,6 @@ def answered(questions):
     return len(questions) - len(missed)
 
 
-@pytest.mark.budgeted
 @pytest.mark.slow
 def test_questions_of_beginners_find_their_answer():
     put_course()
@@ -205,8 +204,7 @@ def test_questions_of_beginners_find_their_answer():
     assert answered(UNSEEN) >= 8
 
 
-@pytest.mark.budgeted
-@pytest.mark.slow
+@pytest.mark.full
 def test_a_question_in_other_words_than_the_course_finds_its_concept():
     put_course()
     sharding = ["partitioning-overview", "sharding-horizontal-vertical"]
@@ -236,7 +234,7 @@ def test_one_search_leads_to_everything_about_caching(client):
         assert f'href="{address_of(concept.lesson, concept.section).partition("#")[0]}' in html
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_a_short_name_finds_its_concept_first():
     put_course()
     found = {

@@ -100,7 +100,7 @@ def test_a_source_is_kept_byte_for_byte(folder, lesson_source):
     assert LessonRevision.objects.get().source == source
 
 
-@pytest.mark.budgeted
+@pytest.mark.full
 def test_importing_computes_the_first_moments_of_every_lab_and_no_page_is_heavy(client):
     from labs.models import Poster
 

@@ -45,7 +45,6 @@ UNRELATED = [
 ]
 
 
-@pytest.mark.budgeted
 @pytest.mark.django_db
 def test_a_figure_is_suggested_only_where_it_fits(as_user, instructor):
     course.put_course()

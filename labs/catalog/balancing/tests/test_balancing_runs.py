@@ -37,7 +37,6 @@ def test_with_a_slow_server_rules_that_look_at_the_servers_win():
     assert set(broken) == {"served", "no-idle"}
 
 
-@pytest.mark.budgeted
 def test_with_unequal_work_least_connections_wins_and_with_equal_work_round_robin_is_as_good():
     unequal, _ = slowest_ms("unequal-work")
     assert min(unequal, key=unequal.get) == "least-connections"
@@ -54,7 +53,6 @@ def test_with_little_to_do_the_rule_hardly_matters():
     assert not broken
 
 
-@pytest.mark.budgeted
 def test_an_office_behind_one_address_overloads_the_server_that_the_address_is_sent_to():
     found, _ = slowest_ms("office")
     assert set(sorted(found, key=found.get)[-2:]) == {"by-address", "by-hash"}
@@ -64,7 +62,6 @@ def requests_of(played, server):
     return played.simulation.processes[server].node.memory.arrived
 
 
-@pytest.mark.budgeted
 def test_a_server_that_comes_back_gets_no_connections_at_layer_4_and_requests_at_layer_7():
     scenario = LAB.scenario("connections")
     shares = {}
@@ -75,7 +72,6 @@ def test_a_server_that_comes_back_gets_no_connections_at_layer_4_and_requests_at
     assert shares["layer-4"] < shares["layer-7"] / 2
 
 
-@pytest.mark.budgeted
 def test_a_drained_server_finishes_what_it_has_and_gets_nothing_new():
     scenario = LAB.scenario("release")
     played = play(LAB, 6 * S, [(2 * S, "drain", SECOND)], scenario.parameters, scenario.seed)
@@ -86,7 +82,6 @@ def test_a_drained_server_finishes_what_it_has_and_gets_nothing_new():
     assert memory.arrived == memory.served < 70  # of 120 a second for all five
 
 
-@pytest.mark.budgeted
 def test_what_is_done_to_a_server_is_done_to_its_twins_under_all_rules():
     parameters = {"rows": "all-rules", "servers": 2, "rate_per_s": 10}
     played = play(LAB, 2 * S, [(S, "crash", {"node": "C2"})], parameters)
@@ -94,7 +89,6 @@ def test_what_is_done_to_a_server_is_done_to_its_twins_under_all_rules():
     assert down == {f"{letter}2" for letter in "ABCDEFGH"}
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize(("checks", "is_out"), [("none", 0), ("shallow", 0), ("deep", 1)])
 def test_only_a_deep_check_finds_a_server_that_fails_every_request(checks, is_out):
     parameters = {**LAB.scenario("liar").parameters, "checks": checks}
@@ -102,7 +96,6 @@ def test_only_a_deep_check_finds_a_server_that_fails_every_request(checks, is_ou
     assert len(played.notes("taken_out")) == is_out
 
 
-@pytest.mark.budgeted
 def test_one_missed_check_does_not_take_a_server_out():
     script = [(1_400_000, "pause", SECOND), (1_900_000, "resume", SECOND)]
     parameters = {"rate_per_s": 20, "check_ms": 500}
@@ -119,7 +112,6 @@ def hedged(script=(), **changes):
     return mean(played.series("ok.request_us.p99")) / 1000, mean(played.series("extra_percent"))
 
 
-@pytest.mark.budgeted
 def test_late_hedging_halves_the_tail_and_hedging_at_once_overloads_the_servers():
     assert hedged() == (pytest.approx(350, rel=0.1), 0)
     p99_ms, extra_percent = hedged([(0, "set_hedging", {"ms": 100})])
@@ -128,32 +120,27 @@ def test_late_hedging_halves_the_tail_and_hedging_at_once_overloads_the_servers(
     assert p99_ms > 700 and extra_percent > 99
 
 
-@pytest.mark.budgeted
 def test_hedging_does_not_help_where_the_request_itself_is_long():
     assert hedged(hedge_ms=100, same_work=True)[0] > 250
 
 
-@pytest.mark.budgeted
 def test_least_response_time_avoids_a_server_that_loses_against_every_hedged_request():
     parameters = {"rule": "least-response-time", "slow_times": 20, "spread": "fixed"}
     played = play(LAB, 2 * S, [], parameters | {"rate_per_s": 40, "hedge_ms": 100})
     assert 0 < requests_of(played, "s1") < 15
 
 
-@pytest.mark.budgeted
 def test_a_hedged_request_goes_to_another_server_also_where_the_address_decides():
     parameters = {"servers": 2, "rate_per_s": 10, "rule": "by-address", "office_percent": 90}
     played = play(LAB, 2 * S, [], parameters | {"hedge_ms": 1})
     assert requests_of(played, "s1") == requests_of(played, "s2") > 0
 
 
-@pytest.mark.budgeted
 def test_a_layer_4_balancer_does_not_hedge():
     script = [(0, "set_hedging", {"ms": 1})]
     assert hedged(script, layer="layer-4", hedge_ms=1, rate_per_s=20)[1] == 0
 
 
-@pytest.mark.budgeted
 def test_a_balancer_accounts_for_what_it_served_refused_and_failed():
     script = [(S, "break_server", SECOND)]
     script += [(2 * S, "drain", {"node": server}) for server in ("s1", "s2")]
@@ -173,7 +160,6 @@ def compare_hedging(seed, **parameters):
     return shown["plain_p99_ms"], shown["hedged_p99_ms"]
 
 
-@pytest.mark.budgeted
 @pytest.mark.parametrize("seed", [2, 3])
 def test_hedging_shortens_the_tail_of_the_same_requests_unless_it_overloads_the_servers(seed):
     plain, hedged = compare_hedging(seed, hedge_ms=0)
