@@ -12,6 +12,7 @@ import threading
 import time
 import uuid
 from contextlib import contextmanager, nullcontext
+from functools import partial
 from pathlib import Path
 from random import Random
 from urllib.parse import urlsplit
@@ -34,7 +35,8 @@ from academy.operations.testing.pytest_site import list_needs
 from academy.runtime.paths import ROOT
 from academy.site.database.roles import grant_jail_rights
 from labs.engine.garbage import collect_seldom
-from tests import grade_reviews, isolation
+from tests import clock, grade_reviews, isolation
+from tests.worker_orders import FOLDER_VARIABLE, Orders
 
 QUEUES = ["acts", "live", "default", "grading", "sandbox", "real"]
 ANSWER_S = 20
@@ -47,6 +49,8 @@ def pytest_configure(config):
     if not config.pluginmanager.has_plugin(PLUG_IN):
         raise pytest.UsageError(f"These tests need the options in pyproject.toml: -p {PLUG_IN}")
     expect.set_options(timeout=ANSWER_S * 1000)  # the default of 5 s is too short on a busy machine
+    config.addinivalue_line("markers", "clock(at): the test begins then; see tests/clock.py")
+    clock.reset()
 
 
 def pytest_collection_finish(session):
@@ -90,6 +94,14 @@ def isolate(request):
         yield
 
 
+@pytest.fixture(autouse=True)
+def set_clock(request):
+    if marker := request.node.get_closest_marker("clock"):
+        clock.travel(*marker.args, **marker.kwargs)
+    yield
+    clock.reset()
+
+
 @pytest.fixture(scope="session", autouse=True)
 def keep_words_out_of_csrf_tokens():
     """A token of all characters sometimes spells what a page must not show, such as "bob"."""
@@ -107,7 +119,7 @@ def confirm_grade_reviews():
 
 @pytest.fixture(autouse=True)
 def repeat_draws(request):
-    """A test draws the same drafts, papers and variants in every run, unless a worker draws."""
+    """A test draws the same drafts, papers and variants in every run."""
     rng = Random(request.node.nodeid)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("lessons.item_bank.selection.token_hex", lambda n: rng.randbytes(n).hex())
@@ -142,7 +154,10 @@ def django_db_setup(django_db_setup, django_db_blocker, pytestconfig):
     with django_db_blocker.unblock():
         grant_jail_rights()
         restore = as_it_is()
-    with pytest.MonkeyPatch.context() as patch:
+    with (
+        pytest.MonkeyPatch.context() as patch,
+        clock.share(partial(clock.set_in_database, pytestconfig.stash[DATABASE])),
+    ):
         patch.setattr(TransactionTestCase, "_fixture_teardown", staticmethod(restore))
         yield
     del pytestconfig.stash[DATABASE]
@@ -186,13 +201,21 @@ def served(django_db_setup):
 
 
 @pytest.fixture(scope="session")
-def workers_of_the_run(django_db_setup, tmp_path_factory, pytestconfig):
+def worker_orders(tmp_path_factory):
+    made = Orders(tmp_path_factory.mktemp("orders"))
+    made.begin_test("")
+    with clock.share(made.set_clock):
+        yield made
+
+
+@pytest.fixture(scope="session")
+def workers_of_the_run(django_db_setup, worker_orders, tmp_path_factory, pytestconfig):
     """Celery workers for all queues, on the test database. Gives a function to ask them. As on a
     real site, the one that holds jails has its own database role and no secrets.
     """
     url = pytestconfig.stash[DATABASE]
     environment = {**os.environ, "DATABASE_URL": url, "LTI_PRIVATE_HOSTS": "localhost"}
-    environment |= isolation.locate_workers_redis()
+    environment |= isolation.locate_workers_redis() | {FOLDER_VARIABLE: str(worker_orders.folder)}
     restricted = withhold_secrets(environment | {"JAIL_DATABASE_URL": build_jail_url(url)})
     others, logs = (
         [one for one in QUEUES if one not in WITH_JAILS],
@@ -219,7 +242,7 @@ def run_worker(queues, environment, log):
         "-m",
         "celery",
         "--app",
-        "academy",
+        "tests.worker_app",
         "worker",
         "--hostname",
         name,
@@ -268,7 +291,7 @@ def run_worker(queues, environment, log):
 
 
 @pytest.fixture
-def worker(workers_of_the_run, transactional_db, isolate):
+def worker(workers_of_the_run, worker_orders, transactional_db, isolate, request):
     """The workers take this test's tasks, and are left idle when it ends. Gives a function that
     asks them with a method of Celery's `inspect`.
     """
@@ -279,6 +302,7 @@ def worker(workers_of_the_run, transactional_db, isolate):
     from labs.sandbox.jail import availability
     from lessons.models import VariantStock
 
+    worker_orders.begin_test(request.node.nodeid)
     sandbox_workers.announce(availability())  # Redis was emptied since their last heartbeat
     yield workers_of_the_run
     Recording.objects.filter(run__host="real", ending="").update(ending="The test is over.")

@@ -34,6 +34,28 @@ TUNING = (
     "ALTER SYSTEM SET autovacuum = off",
     "SELECT pg_reload_conf()",
 )
+# The database's clock decides every deadline, so `tests/clock.py` must be able to set it. The
+# setting is kept in sequences, which all connections see at once, whatever their transactions do.
+# All of this is in the system catalogue, so no dump and no list of tables contains it.
+SETTABLE_CLOCK = """
+    SET allow_system_table_mods = on;
+    CREATE SEQUENCE pg_catalog.clock_offset_us MINVALUE -9000000000000000000 START 0;
+    CREATE SEQUENCE pg_catalog.clock_stopped_at_us MINVALUE 0 START 0;
+    CREATE FUNCTION pg_catalog.set_clock(offset_us bigint, stopped_at_us bigint) RETURNS void
+    LANGUAGE sql SECURITY DEFINER AS $$
+        SELECT setval('clock_offset_us', offset_us), setval('clock_stopped_at_us', stopped_at_us)
+    $$;
+"""
+READING = """
+    ALTER FUNCTION pg_catalog.{name}() RENAME TO real_{name};
+    CREATE FUNCTION pg_catalog.{name}() RETURNS timestamptz
+    LANGUAGE plpgsql {volatility} SECURITY DEFINER AS $$ BEGIN RETURN coalesce(
+        'epoch'::timestamptz
+            + nullif(pg_sequence_last_value('clock_stopped_at_us'), 0) * interval '1 us',
+        real_{name}() + coalesce(pg_sequence_last_value('clock_offset_us'), 0) * interval '1 us'
+    ); END $$;
+"""
+READINGS = {"clock_timestamp": "VOLATILE", "statement_timestamp": "STABLE", "now": "STABLE"}
 
 
 class ThrowawayServers:
@@ -70,22 +92,27 @@ class ThrowawayServers:
         )
         database.start()
         password = database.passwords(self.data.servers(account) / "postgresql")["postgres"]
-        tune_database(private_postgresql.build_url(self.database_port, password, "postgres"))
+        superuser_url = private_postgresql.build_url(self.database_port, password, "postgres")
+        tune_database(superuser_url)
         private_redis.PrivateRedis(
             self.data, account, supervisor, self.redis_port, self.password
         ).start()
         collect = command_line("collectstatic", "--no-input", "--verbosity", "0")
         collector = self.children.begin(collect, os.environ, ROOT)
         if with_template:
-            self.make_template()
+            self.make_template(superuser_url)
         code, output = self.children.finish(collector)
         if code:
             raise LaunchError(f"Static files could not be collected: {error_message(output)}")
 
-    def make_template(self) -> None:
+    def make_template(self, superuser_url: str) -> None:
         url = os.environ["DATABASE_URL"]
         with psycopg.connect(url, autocommit=True) as server:
             server.execute(f"CREATE DATABASE {TEMPLATE}")
+        with psycopg.connect(superuser_url, dbname=TEMPLATE) as template:
+            template.execute(SETTABLE_CLOCK)
+            for name, volatility in READINGS.items():
+                template.execute(READING.format(name=name, volatility=volatility))
         environment = os.environ | {"DATABASE_URL": f"{url.rpartition('/')[0]}/{TEMPLATE}"}
         migrate = command_line("migrate", "--no-input", "--skip-checks", "--verbosity", "0")
         code, output = self.children.run(migrate, environment, ROOT)
