@@ -19,6 +19,7 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy
 from lessons.models import Quiz
 from lessons.publishing import revisions
+from tests.clock import travel_logged_in
 from tests.quiz_source import ESSAY, quiz_of
 
 pytestmark = pytest.mark.django_db
@@ -143,7 +144,7 @@ def test_an_instructor_without_a_password_is_reminded(as_user, school, instructo
 
 
 def test_the_overview_lists_what_waits_for_each_role(
-    as_user, school, schedule, instructor, assistant, alice, bob, monkeypatch
+    as_user, school, schedule, instructor, assistant, alice, bob
 ):
     ines, overview = as_user(instructor), f"/classes/{school.pk}/"
     QuizSchedule.objects.update(closes_at=policy.now() + timedelta(days=365))  # keys wait for it
@@ -163,7 +164,7 @@ def test_the_overview_lists_what_waits_for_each_role(
     assert list_needs(as_user(assistant), school) == [to_mark]
     assert "Needs you" not in as_user(alice).get(overview).text
     later = policy.now() + waiting.LATE_MENTIONED_FOR
-    monkeypatch.setattr(policy, "now", lambda: later)
+    travel_logged_in(ines, later)
     assert f"1 late answer waiting in {schedule.quiz}" in list_needs(ines, school)
     late_answers.decline(schedule, [his], later)
     assert list_needs(ines, school) == [to_mark, match]

@@ -15,7 +15,7 @@ from academy.classes.models import Invitation, JoinMethod, Membership, Role, Sch
 from academy.site.refusals import Refused
 from labs import runs
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.clock("2027-01-04")]
 NEW = {
     "name": "Systems",
     "time_zone": "Europe/Berlin",

@@ -27,7 +27,7 @@ from academy.site.refusals import Refused
 from lessons.models import Question
 from tests import course
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.clock("2027-01-04")]
 EXPLORE, OFFER = "/classes/sample/", "Explore a sample class"
 
 

@@ -16,7 +16,7 @@ from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import VOTES, quiz_of
 
-pytestmark = [pytest.mark.django_db]
+pytestmark = [pytest.mark.django_db, pytest.mark.clock("2027-01-04")]
 
 ASKED = {"name", "time_zone", "opens_on", "closes_on"}  # the form has them, or they follow from it
 COPIED_FIELDS = {"shows_progress": False}  # with a value that is not the default

@@ -21,7 +21,7 @@ from lessons.routes.steps import list_steps
 from tests.web.learning.small_course import make_route
 from tests.web.planning.plan_steps import write_lesson
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.clock("2027-01-04")]
 ROUTE = make_route("essentials", "page 9.1/a", "page 9.1/b", "page 9.2/x")
 
 

@@ -33,6 +33,7 @@ from lessons.models import Audience, Lesson, Quiz
 from lessons.publishing import revisions
 from lessons.routes import files
 from lessons.routes.steps import Step
+from tests.clock import travel, travel_logged_in
 from tests.quiz_source import VOTES, quiz_of
 from tests.tiers import repeats
 from tests.web.learning.small_course import make_route, write_first, write_lesson
@@ -82,7 +83,7 @@ class Planner:
 @pytest.fixture
 def school(taught, alice, bob, monkeypatch):
     monkeypatch.setattr(files, "read_folders", lambda: ({"essentials": ROUTE}, ()))
-    monkeypatch.setattr(policy, "now", lambda: NOW)
+    travel(NOW)
     for source in (write_first(), write_lesson("9.2"), write_lesson("9.3")):
         revisions.take_file(source)
     return taught(alice, bob, time_zone="Europe/Berlin")
@@ -206,7 +207,7 @@ def test_what_cannot_be_done_is_refused_with_the_reason(ines, taught):
     assert ines.client.post(ines.url, {"do": "remove", "keys": QUIZ}).status_code == 404
 
 
-def test_a_graded_item_has_a_schedule_that_moves_with_it(ines, alice, monkeypatch):
+def test_a_graded_item_has_a_schedule_that_moves_with_it(ines, alice):
     editing.add(ines.school, ines.week(0), ["exercise:echo"])
     assert "1 item cannot be homework" in ines.do("homework", "exercise:echo", "page:9.1/a")
     assert ines.school.quiz_schedules.get().due_at == berlin(3, 22)
@@ -214,7 +215,7 @@ def test_a_graded_item_has_a_schedule_that_moves_with_it(ines, alice, monkeypatc
     schedule = ines.school.quiz_schedules.get()
     assert schedule.due_at == schedule.closes_at == find_due(alice, "exercise:echo") == berlin(4, 5)
 
-    monkeypatch.setattr(policy, "now", lambda: berlin(3, 24))
+    travel_logged_in(ines.client, berlin(3, 24))
     assert "would be due in the past" in ines.do("move", "exercise:echo", week=ines.week(0))
     assert ines.school.quiz_schedules.get().due_at == berlin(4, 5)
     assert "due in the past" in ines.do("homework", QUIZ)
@@ -406,9 +407,9 @@ def close_on(day):
 
 
 @pytest.mark.parametrize("action", ["holiday", "insert-week", "first-day", "move"])
-def test_an_exam_that_has_closed_stays_closed_and_the_instructor_is_told(ines, monkeypatch, action):
+def test_an_exam_that_has_closed_stays_closed_and_the_instructor_is_told(ines, action):
     schedule = set_quiz(ines.school, **close_on(berlin(3, 17)))
-    monkeypatch.setattr(policy, "now", lambda: berlin(3, 18))
+    travel_logged_in(ines.client, berlin(3, 18))
     week = ines.week(2 if action == "move" else 0)
     said = ines.do(action, QUIZ, week=week, first_day="2037-03-30")
     assert f"did not move: “{schedule.quiz}”" in said and "Moved" not in said
@@ -417,10 +418,10 @@ def test_an_exam_that_has_closed_stays_closed_and_the_instructor_is_told(ines, m
     assert ines.term.find(QUIZ).closes_at == berlin(4, 2)
 
 
-def test_postponing_the_class_does_not_reopen_a_section(ines, evening, alice, monkeypatch):
+def test_postponing_the_class_does_not_reopen_a_section(ines, evening, alice):
     schedule = set_quiz(ines.school, **close_on(berlin(3, 19)))
     section_dates.change(schedule, evening, close_on(berlin(3, 17)))
-    monkeypatch.setattr(policy, "now", lambda: berlin(3, 18))
+    travel_logged_in(ines.client, berlin(3, 18))
     assert "keep their dates" in ines.edit(QUIZ, due_at="2037-03-26T23:59")
     assert "for Evening" in ines.do("holiday", week=ines.week(0))
     assert find_due(alice, QUIZ) == berlin(3, 17)
@@ -428,12 +429,12 @@ def test_postponing_the_class_does_not_reopen_a_section(ines, evening, alice, mo
 
 @pytest.mark.parametrize("action", ["students", "delete"])
 def test_leaving_a_section_reopens_nothing_and_shows_no_key(
-    ines, evening, instructor, alice, monkeypatch, action
+    ines, evening, instructor, alice, action
 ):
     schedule = set_quiz(ines.school, results="closed", **close_on(berlin(3, 19)))
     section_dates.change(schedule, evening, close_on(berlin(3, 17)))
     scheduling.override(schedule, alice, actor=instructor, reason="Ill", attempts_max=5)
-    monkeypatch.setattr(policy, "now", lambda: berlin(3, 18))
+    travel_logged_in(ines.client, berlin(3, 18))
     address = f"/classes/{ines.school.pk}/sections/{evening.pk}/{action}/"
     sent = {"student": Membership.objects.get(user=alice).pk}
     assert "closed for 1 student, and stays" in ines.client.post(address, sent, follow=True).text
@@ -444,9 +445,9 @@ def test_leaving_a_section_reopens_nothing_and_shows_no_key(
     assert policy.for_user(schedule, alice).closes_at == berlin(3, 19)
 
 
-def test_a_holiday_does_not_hide_a_lesson_that_had_opened(ines, alice, monkeypatch):
+def test_a_holiday_does_not_hide_a_lesson_that_had_opened(ines, alice):
     Lesson.objects.filter(number="9.1").update(audience=Audience.DATED)
-    monkeypatch.setattr(policy, "now", lambda: berlin(3, 18))
+    travel_logged_in(ines.client, berlin(3, 18))
     ines.edit("page:9.1/b", due_at="2037-03-26T12:00")
     assert "stays open: “Page a”" in ines.do("holiday", week=ines.week(0))
     assert openings.list_openings(alice)["9.1"].at == berlin(3, 16, 0, 0)
@@ -455,9 +456,8 @@ def test_a_holiday_does_not_hide_a_lesson_that_had_opened(ines, alice, monkeypat
 
 
 @pytest.mark.parametrize("seed", range(repeats(2, 40)))
-def test_no_change_to_the_term_reopens_closed_work(ines, evening, alice, bob, monkeypatch, seed):
-    dice, school, now = Random(seed), ines.school, NOW
-    monkeypatch.setattr(policy, "now", lambda: now)
+def test_no_change_to_the_term_reopens_closed_work(ines, evening, alice, bob, seed):
+    dice, school = Random(seed), ines.school
     keys = [QUIZ, "quiz:labs-9-1", "exercise:echo"]
     editing.add(school, ines.week(1), keys)
     editing.set_status(school, keys, "homework")
@@ -492,6 +492,7 @@ def test_no_change_to_the_term_reopens_closed_work(ines, evening, alice, bob, mo
     now, checked = berlin(3, 20), 0
     for _ in range(25):
         now += timedelta(hours=dice.randrange(72))
+        travel(now, tick=False)
         closed = [key for key, at in list_closings().items() if at <= now]
         with suppress(Refused):
             change_term()

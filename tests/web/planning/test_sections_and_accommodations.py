@@ -28,7 +28,7 @@ from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import VOTES, quiz_of
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.clock("2027-01-04")]
 BERLIN = ZoneInfo("Europe/Berlin")
 FEEDBACK = "Two majorities"
 

@@ -28,6 +28,7 @@ from lessons.content.concepts import Concept
 from lessons.models import Audience, Lesson
 from lessons.publishing import revisions
 from lessons.routes import files
+from tests.clock import travel
 from tests.job_cases import work_off
 from tests.quiz_source import TRIPS, VOTES, quiz_of
 from tests.tiers import repeats
@@ -49,12 +50,7 @@ def march(day):
 
 
 @pytest.fixture
-def travel(monkeypatch):
-    return lambda at: monkeypatch.setattr(policy, "now", lambda: at)
-
-
-@pytest.fixture
-def school(taught, alice, bob, monkeypatch, travel):
+def school(taught, alice, bob, monkeypatch):
     """Each of three weeks has a lesson and a graded quiz. It is week 3, and Bob has just joined."""
     monkeypatch.setattr(files, "read_folders", lambda: ({"essentials": ROUTE}, ()))
     travel(march(3))
@@ -75,7 +71,7 @@ def school(taught, alice, bob, monkeypatch, travel):
 
 
 @pytest.fixture
-def ines(as_user, instructor):
+def ines(as_user, instructor, school):
     return as_user(instructor)
 
 
@@ -216,7 +212,7 @@ def test_an_exam_gets_one_timed_attempt_and_its_own_category(school):
 
 
 def test_students_see_graded_work_first_and_no_title_that_is_held_back(
-    school, ines, as_user, travel, alice, bob
+    school, ines, as_user, alice, bob
 ):
     travel(march(4))
     for student, keys in ((alice, [VARIED, EXAM]), (bob, [FIXED, VARIED, EXAM])):
@@ -296,9 +292,7 @@ def grade_again(school, dice):
 
 
 @pytest.mark.parametrize("seed", range(repeats(3, 40)))
-def test_no_change_to_a_plan_or_a_lesson_alters_a_grade_or_reopens_work(
-    school, travel, alice, bob, seed
-):
+def test_no_change_to_a_plan_or_a_lesson_alters_a_grade_or_reopens_work(school, alice, bob, seed):
     dice, evening = Random(seed), sections.add(school, "Evening")
     sections.move(evening, [Membership.objects.get(user=bob).pk], into=True)
     dates = {"opens_at": None, "due_at": march(18), "closes_at": march(19)}
@@ -314,7 +308,7 @@ def test_no_change_to_a_plan_or_a_lesson_alters_a_grade_or_reopens_work(
         return closed, list_totals(school), school.columns.filter(removed_at=None).count()
 
     for step in range(20):
-        travel(policy.now() + timedelta(hours=dice.randrange(24)))
+        travel(timedelta(hours=dice.randrange(24)), tick=False)
         before = observe()
         change = dice.choice([change_plan, change_lesson, remove_and_undo, grade_again])
         change(school, dice)
@@ -340,7 +334,7 @@ def test_the_days_of_a_class_come_from_its_plan(school, ines):
     assert (read_days(school), school.name) == ([70, 97], "Renamed")
 
 
-def test_starting_again_moves_the_deadlines_that_have_not_passed(school, travel):
+def test_starting_again_moves_the_deadlines_that_have_not_passed(school):
     travel(march(10))
     editing.start(school, ROUTE, FIRST_DAY + timedelta(days=28), 3)
     due = [find_schedule(school, key).due_at for key in (FIXED, VARIED, EXAM)]

@@ -23,7 +23,7 @@ from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from tests.web.schedules.quiz_steps import EMPTY, override_address
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.clock("2027-01-04")]
 HOUR = datetime.timedelta(hours=1)
 
 

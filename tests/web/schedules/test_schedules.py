@@ -25,7 +25,7 @@ from academy.site.refusals import Refused
 from lessons.models import Quiz
 from lessons.publishing import revisions
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.clock("2027-01-04")]
 ASKED = (
     ":type: single\n:points: 1\n:concepts: majority\nHow many of five?\n\n- [ ] {{a}} 2 | Too "
     "few.\n- [x] {{b}} 3 | Right.\n"

@@ -13,6 +13,7 @@ from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule
 from academy.quizzes.schedules import policy
 from tests.web.schedules.quiz_steps import EMPTY, override_address, submit_right_answer
 
+pytestmark = pytest.mark.clock("2027-01-04")
 FORM = {
     "grace_s": "15",
     "aggregate": "best",
