@@ -4,8 +4,6 @@ event twice, none missing.
 
 import contextlib
 import json
-import os
-import signal
 import uuid
 
 import psutil
@@ -20,6 +18,8 @@ from labs import runs
 from labs.live import stream
 from tests import isolation, redis_outages
 from tests.sockets import open_socket
+from tests.tiers import repeats
+from tests.worker_pool import kill_pool, list_pool
 
 pytestmark = pytest.mark.slow
 
@@ -36,26 +36,6 @@ def alice(transactional_db):
 @pytest.fixture
 def run(alice):
     return runs.create(alice, "raft", "busy")
-
-
-@pytest.fixture
-def pool(worker):
-    """The processes of the real worker that do the work."""
-
-    def children():
-        parents = [
-            p
-            for p in psutil.process_iter(["cmdline"])
-            if f"tests-{os.getpid()}@here" in (p.info["cmdline"] or [])
-        ]
-        return [
-            child
-            for parent in parents
-            for child in parent.children()
-            if child.status() != psutil.STATUS_ZOMBIE
-        ]
-
-    return children
 
 
 class Watcher:
@@ -131,22 +111,20 @@ def alone(run, until_us):
     return events
 
 
-def test_a_worker_killed_in_the_middle_of_a_slice(live_site, alice, run, pool, eventually):
-    caught = 0
+def test_a_worker_killed_in_the_middle_of_a_slice(live_site, alice, run, worker_orders, eventually):
+    def has_stopped():
+        return any(child.status() == psutil.STATUS_STOPPED for child in list_pool())
+
     with Watcher(live_site, alice, run) as watcher:
-        for until_us in range(30 * SECOND, 121 * SECOND, 30 * SECOND):
-            begun = stream.top(run.pk)
-            eventually("a pool of workers", lambda: len(pool()) == 2)
-            watcher.say("need", until_us=until_us)
-            while stream.top(run.pk) == begun:
-                pass  # the first chunk of the slice is there: its worker is at the next
-            for child in pool():
-                with contextlib.suppress(psutil.NoSuchProcess):
-                    child.send_signal(signal.SIGKILL)
-            caught += stream.newest(run.pk)[1] < until_us
+        for until_us in range(10 * SECOND, repeats(20, 120) * SECOND + 1, 10 * SECOND):
+            worker_orders.stop_in_slice(until_us - 4 * SECOND)
+            try:
+                watcher.say("need", until_us=until_us)
+                eventually("a worker in the middle", has_stopped)
+            finally:
+                kill_pool()
             watcher.play_until(until_us, eventually)
-        assert watcher.events() == alone(run, 120 * SECOND)
-    assert caught, "no slice was caught in its middle"
+        assert watcher.events() == alone(run, until_us)
 
 
 def test_redis_restarts_empty_under_a_player(live_site, alice, run, eventually):
