@@ -4,7 +4,7 @@ import os
 
 import pytest
 
-MAIN_LABS = {"raft", "sharding", "caching"}
+from academy.operations.testing.pytest_tiers import MAIN_LABS
 
 
 def repeats(usually, in_soak):
@@ -31,7 +31,7 @@ def covering(cases, features_of):
     return [case if at in kept else move_to_full(case) for at, case in enumerate(cases)]
 
 
-def covering_labs(cases, features_of, lab_of=lambda slug, *_: slug):
+def covering_labs(cases, features_of=lambda *_: set(), lab_of=lambda slug, *_: slug):
     """The same for a sweep over labs, where CI also keeps a case of each of the `MAIN_LABS`."""
     cases = list(map(wrap_case, cases))
     absent = MAIN_LABS - {lab_of(*case.values) for case in cases}

@@ -31,6 +31,7 @@ POLL = """(part) => {
 }"""
 
 
+@pytest.mark.full
 @pytest.mark.usefixtures("alice")
 def test_a_quiz_announces_an_outage_once_and_keeps_its_translation(page, live_site):
     begin(page, live_site)
@@ -95,6 +96,7 @@ def test_the_focus_stays_in_sight_and_in_place_and_new_code_is_not_translated(pa
     expect(page.locator("#part code")).to_have_attribute("translate", "no")
 
 
+@pytest.mark.full
 def test_node_names_in_prose_are_not_translated_and_a_preview_ignores_the_marks(page, served):
     page.goto(f"{served}/accounts/login/")
     page.locator("h1").evaluate("(heading) => { heading.id = 'part' }")
@@ -105,6 +107,7 @@ def test_node_names_in_prose_are_not_translated_and_a_preview_ignores_the_marks(
     expect(page.locator("#part")).to_have_text(sentence)
 
 
+@pytest.mark.full
 def test_a_paused_part_holds_its_request_until_it_is_resumed(page, served):
     page.goto(f"{served}/accounts/login/")
     page.locator("h1").evaluate("(heading) => { heading.id = 'part' }")
@@ -127,6 +130,7 @@ def test_a_refused_form_comes_back_with_the_focus_on_its_mistake(page, served):
     expect(page.locator("[name=username][aria-invalid=true]")).to_be_focused()
 
 
+@pytest.mark.full
 def test_only_an_old_browser_is_told_to_update(page, served):
     page.goto(f"{served}/accounts/login/")
     expect(page.get_by_text("too old")).to_have_count(0)

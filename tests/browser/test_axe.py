@@ -2,7 +2,7 @@
 light or in dark.
 
 What a machine finds is a part of it: names, contrast, roles, order of headings. Whether a page
-makes sense to somebody who hears it is not.
+makes sense to somebody who hears it is not. CI visits one page of each layout.
 """
 
 import pytest
@@ -23,6 +23,7 @@ from tests.browser.axe import (
     visit,
 )
 from tests.lab_page import log_in
+from tests.tiers import choose_breadth
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.searches]
 
@@ -69,6 +70,17 @@ STUDENT = [
     "/accounts/password/change/",
     "/accounts/logout/",
 ]
+IN_CI = {
+    "/",
+    "/labs/raft/",
+    "/lessons/8.3/",
+    "/lessons/8.5/page/lab-raft-first/",
+    "/search/?q=leader",
+    "/accounts/login/",
+    "/runs/",
+    "/classes/",
+    "/admin/lessons/lesson/",
+}
 
 
 @pytest.fixture
@@ -140,7 +152,8 @@ def check_pages(page, address, wide, narrow=(), fitting=()):
     in both themes. Those that are `fitting` only have to fit a phone.
     """
     found = []
-    for path in dict.fromkeys([*wide, *narrow]):
+    paths = dict.fromkeys([*wide, *narrow])
+    for path in choose_breadth([one for one in paths if one in IN_CI], paths):
         width = PHONE if path in (*narrow, *fitting) else DESKTOP
         assert visit(page, address + path, width, "light") < 500, path
         found += find_overflow(page, path)

@@ -1,5 +1,5 @@
 """The pages of quizzes, for students and staff: nothing grave for accessibility's rules, and
-nothing wider than a phone.
+nothing wider than a phone. CI visits the first pages of each list.
 """
 
 import pytest
@@ -14,6 +14,7 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from lessons.models import Quiz
 from tests.browser.axe import DESKTOP, PHONE, check_views, set_view
 from tests.lab_page import log_in
+from tests.tiers import choose_breadth
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 QUIZ = "check-8-1"  # every type but the challenge; two predict questions in each attempt
@@ -46,29 +47,29 @@ def site(live_site):
         "ines": ines,
         "student": student.user,
         "student pages": [
+            f"/attempts/{open_.pk}/",
+            f"/attempts/{over.pk}/",
+            f"{in_class}/marks/",
             "/quizzes/",
             f"/quizzes/{QUIZ}/",
-            f"/attempts/{over.pk}/",
-            f"/attempts/{open_.pk}/",
             f"/attempts/{played.pk}/",
             f"/attempts/{played.pk}/1/lab/",
             f"/attempts/{ended.pk}/",
             "/progress/",
             f"{in_class}/",
-            f"{in_class}/marks/",
             f"{in_class}/marks/{column.pk}/",
             "/accounts/data/",
         ],
         "staff pages": [
             f"{in_class}/",
+            f"{in_class}/gradebook/",
+            f"{in_class}/quizzes/{schedule.pk}/",
             f"{in_class}/quizzes/",
             f"{in_class}/quizzes/set/",
-            f"{in_class}/quizzes/{schedule.pk}/",
             f"{in_class}/quizzes/{schedule.pk}/attempts/",
             f"{in_class}/quizzes/{schedule.pk}/attempts/{over.pk}/",
             f"{in_class}/quizzes/{schedule.pk}/students/",
             f"{in_class}/quizzes/{schedule.pk}/students/{student.pk}/",
-            f"{in_class}/gradebook/",
             f"{in_class}/gradebook/cells/{column.pk}/{student.pk}/",
             f"{in_class}/gradebook/columns/",
             f"{in_class}/gradebook/import/",
@@ -86,7 +87,7 @@ def test_quizzes_have_no_grave_violation_and_fit_a_phone(page, site):
     found = []
     for who, pages in (("student", "student pages"), ("ines", "staff pages")):
         log_in(page, site["address"], site[who])
-        for path in site[pages]:
+        for path in site[pages][: choose_breadth(3, None)]:
             set_view(page, PHONE, "dark")
             assert page.goto(site["address"] + path).status == 200, path
             found += check_views(page, path, [(PHONE, "dark"), (DESKTOP, "light")])

@@ -209,6 +209,7 @@ def test_edits_are_commands_of_the_run_and_a_slower_box_runs_beside_it(board: An
     expect(item(board, "queue")).to_have_count(2)
 
 
+@pytest.mark.full
 def test_a_number_out_of_range_is_refused_and_changes_nothing(board: Any) -> None:
     item(board, "shop").click()
     machines = board.locator(".board-sheet").get_by_label("Machines", exact=True)

@@ -11,7 +11,7 @@ from labs.studio.shop import make_start
 from tests.browser.axe import violations
 from tests.browser.board_steps import button, item, keys
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 SIMULATED = {"timeout": 120_000}
 LISTEN = """() => {
   document.addEventListener("play-ended", ({ detail }) => (window.outcome = detail));

@@ -9,7 +9,7 @@ from labs import runs
 from labs.models import Run
 from tests.lab_page import log_in, player, scrub, show_panel, until
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture
@@ -72,7 +72,6 @@ def act(page, action, deed):
     until(page, f"{done} && !p.clock.held && p.playback.here && p.viewer.now.t_us === p.clock.t_us")
 
 
-@pytest.mark.full
 def test_a_write_back_cache_loses_writes_that_were_acknowledged_and_the_checker_names_one(open_lab):
     page = open_lab("caching", "write-back", 3.9)  # the caches flush at every full second
     assert player(page, "p.viewer.now.state.checks['lost-writes'].holds")
@@ -85,7 +84,6 @@ def test_a_write_back_cache_loses_writes_that_were_acknowledged_and_the_checker_
     expect(page.get_by_text(said).first).to_be_visible()
 
 
-@pytest.mark.full
 def test_with_a_journal_the_same_stop_loses_nothing(open_lab):
     page = open_lab("caching", "write-back", 2)
     rule(page, rule="journal", state="on")
@@ -145,7 +143,6 @@ def played_to(page, t_us):
     )
 
 
-@pytest.mark.full
 def test_a_tenth_shard_moves_a_tenth_of_the_keys_on_a_ring_and_nearly_all_by_modulo(pair):
     page = pair("sharding", "tenth-ring", "tenth-modulo")
     page.locator(".both .readout select").select_option("20")
@@ -155,7 +152,6 @@ def test_a_tenth_shard_moves_a_tenth_of_the_keys_on_a_ring_and_nearly_all_by_mod
     assert modulo == pytest.approx(9 / 10, abs=0.03)
 
 
-@pytest.mark.full
 def test_two_schemes_lose_the_same_node_side_by_side(pair):
     page = pair("sharding", "lose-ring", "lose-modulo")
     played_to(page, 4_000_000)

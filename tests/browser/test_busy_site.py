@@ -51,6 +51,7 @@ def draft():
     return AttemptItem.objects.get(slot=1).draft
 
 
+@pytest.mark.full
 def test_a_lesson_and_a_new_lab_come_by_themselves(alice, live_site, refuse_once):
     alice.clock.install()
     refuse_once.add("/lessons/9.1/")
@@ -82,6 +83,7 @@ def test_a_student_who_is_kept_in_line_never_presses_begin_again(alice, live_sit
     assert places == [places[0]] * 3 and Attempt.objects.get().school_class
 
 
+@pytest.mark.full
 def test_the_last_change_does_not_wait_behind_an_unanswered_save(alice, live_site, eventually):
     unanswered = []
 
@@ -131,6 +133,7 @@ HIDE = """() => {
 }"""
 
 
+@pytest.mark.full
 def test_a_hidden_page_sends_all_pending_answers_at_once_in_one_request(alice, live_site):
     held = []
     alice.clock.install()
@@ -152,6 +155,7 @@ def test_a_hidden_page_sends_all_pending_answers_at_once_in_one_request(alice, l
     held[0].abort()
 
 
+@pytest.mark.full
 def test_an_answer_that_is_typed_back_after_a_lost_reply_is_saved_again(alice, live_site):
     begin(alice, live_site)
     box = alice.locator("#q3").get_by_role("textbox")
@@ -166,6 +170,7 @@ def test_an_answer_that_is_typed_back_after_a_lost_reply_is_saved_again(alice, l
     assert AttemptItem.objects.get(slot=3).draft == "150"
 
 
+@pytest.mark.full
 def test_answers_are_saved_on_a_site_without_tls(alice, live_site):
     alice.add_init_script("delete Crypto.prototype.randomUUID")  # as outside a secure context
     begin(alice, live_site)
@@ -187,6 +192,7 @@ def test_an_answer_that_stayed_in_the_browser_is_sent_as_a_late_one(alice, live_
     assert [one.answer for one in lifecycle.select_late()] == ["b"] and draft() is None
 
 
+@pytest.mark.full
 def test_an_instructor_accepts_late_answers(page, live_site, scheduled, monkeypatch):
     monkeypatch.setattr(late_views, "STEP_S", 0)
     school_class = scheduled.school_class

@@ -23,6 +23,7 @@ WATCH = (
 )
 
 
+@pytest.mark.full
 def test_a_goal_that_a_scenario_meets_does_not_count_and_one_taken_on_does(page, live_site):
     counted = ChallengePassed.objects.filter(taken_on=True).values_list("challenge", flat=True)
     page.goto(f"{live_site}/labs/raft/?scenario=leader-crash")
@@ -64,6 +65,7 @@ def test_a_challenge_is_taken_on_from_the_labs_page_and_met_in_its_figure(page, 
     assert page.request.get(f"{live_site}/labs/protocols/?challenge=none").status == 404
 
 
+@pytest.mark.full
 def test_in_a_lesson_a_failed_try_counts_for_nothing_and_the_next_one_can_pass(page, live_site):
     revisions.take_file(
         LESSON + ":::{lab} request-path\n:name: a\n:challenge: relieve\nText.\n:::\n"

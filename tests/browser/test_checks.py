@@ -86,6 +86,7 @@ def test_each_type_is_marked_in_place_and_can_be_tried_again(page, practice):
     assert after["seed"] != before
 
 
+@pytest.mark.full
 def test_checked_answers_are_handed_in_with_the_rest(page, practice):
     item = practice.items.get(question_version__question__uid="q-long")
     question = page.locator(f"#q{item.slot}")

@@ -24,7 +24,7 @@ from tests.lab_page import log_in, player, stop_the_leader, until
 from tests.quiz_source import QUIZ, keyed
 from tests.tiers import choose_breadth
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 LESSON = (
     '---\nid: "9.1"\ntitle: Votes\nlead: Who leads?\nminutes: 5\n---\n# Votes\n\n## One '
     "{#one}\n\nText.\n\n"

@@ -216,6 +216,7 @@ def test_by_keyboard_alone(lab):
     expect(page.locator('.one[data-side="B"]')).to_have_class(re.compile("active"))
 
 
+@pytest.mark.full
 def test_the_page_is_not_wider_than_a_phone_and_dark_is_dark(lab):
     page = lab
     run = Run.objects.get()

@@ -25,6 +25,7 @@ from tests.editor_page import confirm, edit, go_to_end, insert, press, ready, se
 from tests.lab_page import log_in
 from tests.question_forms import fill
 from tests.quiz_source import ESSAY, quiz_of
+from tests.tiers import sample
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LESSON = '---\nid: "9.1"\ntitle: Votes\n---\n# Votes\n\n## One\n\nText.\n' + quiz_of(ESSAY)
@@ -137,7 +138,12 @@ class EssayComment(QuestionForm):
         return page.locator(".draft-status")
 
 
-@pytest.fixture(params=[LessonText, QuestionForm, EssayComment])
+def in_each_place(in_ci):
+    others = [one for one in (LessonText, QuestionForm, EssayComment) if one is not in_ci]
+    return pytest.mark.parametrize("place", sample([in_ci, *others]), indirect=True)
+
+
+@pytest.fixture
 def place(request, ines, served):
     return request.param(served, ines)
 
@@ -179,6 +185,7 @@ def log_in_by_form(page, name="ines"):
         page.get_by_role("button", name="Log in").click()
 
 
+@in_each_place(QuestionForm)
 def test_text_survives_a_closed_tab(place, page, eventually):
     place.begin(page)
     place.type(page, "Typed just before closing.")
@@ -190,6 +197,7 @@ def test_text_survives_a_closed_tab(place, page, eventually):
     expect_saved(place, other, "Typed just before closing.")
 
 
+@in_each_place(LessonText)
 def test_text_survives_a_lost_connection(place, page):
     place.begin(page)
     page.context.set_offline(True)
@@ -205,6 +213,7 @@ def test_text_survives_a_lost_connection(place, page):
     expect_saved(place, come_back(place, page), "In a tunnel. And in another.")
 
 
+@in_each_place(EssayComment)
 def test_text_survives_an_expired_session(place, page):
     place.begin(page)
     Session.objects.all().delete()
@@ -215,6 +224,7 @@ def test_text_survives_an_expired_session(place, page):
     expect_saved(place, page, "After a long lunch.")
 
 
+@in_each_place(LessonText)
 def test_two_tabs_never_overwrite_each_other_unasked(place, page):
     other = page.context.new_page()
     place.begin(page)
@@ -249,6 +259,7 @@ def test_two_tabs_that_change_different_paragraphs_are_merged(lesson, page):
     expect(page.locator(".sheet")).to_contain_text("From the second tab.")
 
 
+@pytest.mark.full
 def test_tabs_that_were_closed_offline_are_merged(lesson, page):
     first, second = (lesson.open(page.context.new_page()) for _ in "12")
     page.context.set_offline(True)
@@ -282,6 +293,7 @@ def test_a_conflict_can_still_be_merged_after_a_reload(lesson, page):
     assert "From the second tab." in lesson.stored()
 
 
+@pytest.mark.full
 def test_text_survives_check_and_a_refused_publish(lesson, page):
     lesson.begin(page)
     for action, words in (("Check", "A paragraph."), ("Publish", "[No](lesson:9.8)")):
@@ -296,6 +308,7 @@ def test_text_survives_check_and_a_refused_publish(lesson, page):
     assert not Draft.objects.exists()
 
 
+@pytest.mark.full
 def test_a_button_waits_for_the_site_and_for_a_login_in_another_tab(lesson, page, served):
     lesson.begin(page)
     page.context.set_offline(True)
@@ -314,6 +327,7 @@ def test_a_button_waits_for_the_site_and_for_a_login_in_another_tab(lesson, page
     assert not Draft.objects.exists()
 
 
+@pytest.mark.full
 def test_a_save_whose_reply_is_lost_is_no_conflict(lesson, page):
     lesson.begin(page)
     page.route("**/autosave/", lambda route: (route.fetch(), route.abort()))
@@ -349,6 +363,7 @@ def test_a_copy_in_the_browser_is_for_its_author_and_replaces_no_newer_draft(
     expect_saved(lesson, other, "Private words.")
 
 
+@pytest.mark.full
 def test_a_dialog_is_continued_where_it_was_begun_or_discarded(lesson, page, eventually):
     select(lesson.open(page), "Why can an election fail?")
     dialog = insert(page, "Question…")
@@ -380,6 +395,7 @@ def test_a_dialog_is_continued_where_it_was_begun_or_discarded(lesson, page, eve
     assert not FormDraft.objects.exists()
 
 
+@pytest.mark.full
 def test_a_practice_quiz_is_still_one_when_its_form_is_continued(lesson, page, eventually):
     select(lesson.open(page), "Text.")
     dialog = insert(page, "Question…")
@@ -390,6 +406,7 @@ def test_a_practice_quiz_is_still_one_when_its_form_is_continued(lesson, page, e
     expect(dialog.get_by_label("Use", exact=True)).to_have_value("")
 
 
+@pytest.mark.full
 def test_a_form_outlives_changes_to_its_question(lesson, page):
     dialog = edit(lesson.open(page), "Why can an election fail?")
     dialog.get_by_label("Question", exact=True).fill("Worth keeping?")
@@ -440,6 +457,7 @@ def test_a_mark_in_progress_is_no_mark_until_it_is_saved(essay, page, served, in
     assert not FormDraft.objects.exists()
 
 
+@pytest.mark.full
 def test_an_old_draft_does_not_replace_a_colleagues_mark_unasked(essay, page, ines):
     essay.begin(page)
     for criterion in ("Names the cause", "Gives a remedy"):
@@ -456,6 +474,7 @@ def test_an_old_draft_does_not_replace_a_colleagues_mark_unasked(essay, page, in
     assert not FormDraft.objects.exists()
 
 
+@pytest.mark.full
 def test_an_announcement_is_kept_until_it_is_sent(page, served, ines, settings):
     settings.EMAIL_HOST = "127.0.0.1"  # the class has nobody to mail
     school = members.open_class(ines, SchoolClass(name="Systems"))
@@ -471,6 +490,7 @@ def test_an_announcement_is_kept_until_it_is_sent(page, served, ines, settings):
     assert not FormDraft.objects.exists()
 
 
+@pytest.mark.full
 def test_a_notice_and_a_corrected_wording_are_kept_until_they_are_sent(essay, page):
     page.goto(f"{essay.quiz}/notices/")
     page.get_by_label("About").select_option("q-essay")

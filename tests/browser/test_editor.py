@@ -65,6 +65,7 @@ def test_the_preview_follows_the_typing_and_its_lab_runs_on(editor):
     assert editor.evaluate(f"{ACE}.getCursorPosition().row") == line - 1
 
 
+@pytest.mark.full
 def test_a_draft_is_saved_and_found_again(editor):
     editor.evaluate(
         f"{ACE}.session.insert({{row: {ACE}.session.getLength(), column: 0}}, '\\n\\nA "

@@ -8,6 +8,7 @@ from tests.editor_page import WAIT_MS, confirm, go_to_end, press, show, text_of,
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
+@pytest.mark.full
 def test_the_report_leads_to_the_place_of_a_comment(ines, live_site):
     notes = b"# Quorums\n\nFirst.\n\n## Overlap\n\nHow many? <!-- Four. -->\n\nLast."
     ines.goto(f"{live_site}/admin/lessons/lesson/add/")

@@ -178,6 +178,7 @@ def test_typing_does_only_what_was_meant(ines, live_site, lesson):
     expect(ines.get_by_role("dialog").get_by_label("Kind")).to_have_value("Sequence diagram")
 
 
+@pytest.mark.full
 def test_prose_and_pages_are_written_by_keyboard_and_undone(ines, live_site, lesson):
     page, keys = ines, ines.keyboard
     Draft.objects.create(
@@ -219,6 +220,7 @@ def test_prose_and_pages_are_written_by_keyboard_and_undone(ines, live_site, les
     assert text_of(page) == EMPTY
 
 
+@pytest.mark.full
 def test_blocks_are_cut_pasted_dropped_and_inserted_offline(ines, live_site, lesson):
     body = "### Odd   {#odd}\n\n__So__ [it](concept:majority).[^a]\n\n|a|b|\n|-:|-|\n|1|2|\n\nEnd."
     text = f"{EMPTY}## One\n\n{body}\n\n(Missing picture: A ring)\n\n[^a]: Paxos.\n"
@@ -270,6 +272,7 @@ def test_each_remedy_removes_its_problem(ines, live_site, lesson):
     has_text(ines, "## Reworded {#one}\n\n### Deep\n\n[AB](https://example.org/)\n\n- Power\n")
 
 
+@pytest.mark.full
 def test_an_author_chooses_between_two_readable_versions(ines, live_site, lesson):
     def reword(verb, number):
         return original.replace("See", verb).replace("of seven", f"of {number}")
@@ -315,6 +318,7 @@ def test_publishing_waits_for_a_puzzle_and_goes_on(ines, live_site, lesson, monk
     expect(variant.get_by_text("Break it.")).to_be_visible(timeout=2 * WAIT_MS)
 
 
+@pytest.mark.full
 def test_random_edits_are_published_as_they_were_seen(ines, live_site, lesson):
     open_editor(ines, live_site, lesson)
     ines.route(re.compile("/editor/(blocks|review)/|/autosave/"), lambda route: route.abort())

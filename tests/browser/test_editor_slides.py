@@ -51,6 +51,7 @@ def list_parts(source):
     return [getattr(part, "alt", part.kind) for part in text.parts if part.kind != "prose"]
 
 
+@pytest.mark.full
 def test_a_slide_that_is_left_out_leaves_no_trace(ines, live_site):
     overview = start_lesson(ines, live_site, pdf(*DECK, slide("Exam answers")), "Exam answers.")
     overview.get_by_role("button", name="New page here, at slide 2").click()

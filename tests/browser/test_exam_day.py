@@ -63,6 +63,7 @@ def test_a_laptop_that_wakes_offline_after_the_due_time_says_so(alice, live_site
     expect(timer).to_contain_text(re.compile(r"^29:\d\d left\.\s+You are late"))
 
 
+@pytest.mark.full
 def test_a_page_polls_only_once_its_socket_has_fallen_silent(alice, live_site, scheduled):
     sockets, requested = [], []
     alice.route_web_socket(re.compile("/ws/attempts/"), lambda socket: sockets.append(socket))
@@ -107,6 +108,7 @@ def reword(schedule, uid, text):
     return notices.send(schedule, notice, author=None)
 
 
+@pytest.mark.full
 def test_a_correction_reaches_a_student_who_is_typing(alice, live_site, scheduled):
     alice.clock.install()
     begin(alice, live_site)
@@ -130,7 +132,7 @@ def test_a_correction_reaches_a_student_who_is_typing(alice, live_site, schedule
     expect(alice.get_by_text("Name more than half.")).to_have_count(0)
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_a_correction_reaches_the_lab_the_code_editor_and_the_board(alice, live_site, scheduled):
     edit_lesson(LESSON + quiz_of(ELECT, question(), studio_cases.QUESTION))
     alice.clock.install()
@@ -174,7 +176,7 @@ def test_after_a_lost_session_the_student_returns_with_the_unsaved_answers(alice
     assert (drafts[4], drafts[6]) == ("Majority", ["commit", "append", "store"])
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_a_login_in_another_tab_is_enough(alice, live_site):
     begin(alice, live_site)
     Session.objects.all().delete()
@@ -188,7 +190,7 @@ def test_a_login_in_another_tab_is_enough(alice, live_site):
     assert Attempt.objects.get().items.get(slot=1).draft == "b"
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_the_code_editor_follows_the_time_and_keeps_the_code(alice, live_site, scheduled):
     edit_lesson(LESSON + quiz_of(question()))
     begin(alice, live_site)

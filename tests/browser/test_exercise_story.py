@@ -87,6 +87,7 @@ def test_from_an_empty_file_to_a_passed_exercise(page, live_site):
     assert errors == []
 
 
+@pytest.mark.full
 def test_from_ones_own_editor_to_the_player_and_back(
     page, live_site, tmp_path, monkeypatch, capsys
 ):

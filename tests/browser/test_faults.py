@@ -43,6 +43,7 @@ def test_a_leader_in_a_minority_accepts_and_cannot_commit(lab):
     assert player(lab, "Object.values(p.viewer.now.state.checks).every((check) => check.holds)")
 
 
+@pytest.mark.full
 def test_a_node_is_cut_off_and_the_links_mended_by_keyboard_alone(lab):
     lab.locator("lab-run .player").focus()
     lab.keyboard.press("1")
@@ -89,6 +90,7 @@ def test_offline_and_back(lab):
     assert len(seqs) == len(set(seqs)), "no event twice"
 
 
+@pytest.mark.full
 def test_two_tabs_on_one_run_show_the_same(lab):
     lab.locator("lab-run .player").focus()
     lab.keyboard.press("2")

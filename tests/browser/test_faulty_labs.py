@@ -11,6 +11,7 @@ from tests.lab_page import until
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("address", ["/labs/raft/", "/labs/raft/?scenario=steady"])
 def test_a_poster_that_comes_late_plays(live_site, page, monkeypatch, address):
     monkeypatch.setattr(posters, "PAGE_WAIT_S", 0)

@@ -11,7 +11,7 @@ from lessons.item_bank import question_store
 from lessons.questions.model import SimulatedStudent
 from tests.browser.axe import in_the_dark, violations
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 
 
 def answer_rightly(attempt, items):

@@ -53,6 +53,7 @@ def press_next(page, address):
     page.wait_for_url(address)
 
 
+@pytest.mark.full
 def test_a_visitor_goes_on_after_the_last_section_read(page, lesson, served):
     page.goto(f"{lesson}page/skew/")
     page.locator("#drift").evaluate("h => h.scrollIntoView({block: 'center'})")
@@ -110,6 +111,7 @@ def test_next_counts_a_page_as_read_and_a_user_goes_on_elsewhere(
     phone.context.close()
 
 
+@pytest.mark.full
 def test_a_lesson_without_pages_ticks_its_sections(page, lesson):
     revisions.take_file(re.sub("pages:.*\n", "", SOURCE))
     page.goto(lesson)
@@ -119,6 +121,7 @@ def test_a_lesson_without_pages_ticks_its_sections(page, lesson):
     expect(page.locator("[data-stop] a")).to_have_text("Drift")
 
 
+@pytest.mark.full
 def test_an_old_address_arrives_and_back_returns(page, lesson, served):
     page.goto(f"{served}/accounts/login/")
     page.goto(f"{lesson}#vectors", wait_until="commit")
@@ -135,6 +138,7 @@ def test_an_old_address_arrives_and_back_returns(page, lesson, served):
     expect(page.locator("#fn1")).to_be_in_viewport()
 
 
+@pytest.mark.full
 def test_a_visitor_keeps_what_was_read_when_a_section_is_cut(page, lesson):
     page.goto(f"{lesson}page/order/")
     press_next(page, f"{lesson}page/summary/")

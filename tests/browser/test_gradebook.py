@@ -110,6 +110,7 @@ def decide(page, how, button, **typed):
     page.locator("table.grades:not([aria-busy])").wait_for()
 
 
+@pytest.mark.full
 def test_after_a_decision_the_table_is_what_a_new_page_would_show(page, school):
     """Means and totals too, whichever way the cell came to say something else."""
     log_in(page, school["address"], school["ines"])
@@ -136,6 +137,7 @@ def test_after_a_decision_the_table_is_what_a_new_page_would_show(page, school):
     ]
 
 
+@pytest.mark.full
 def test_back_from_a_cell_of_its_own_page_the_table_is_new(page, school):
     page.set_viewport_size({"width": 390, "height": 740})
     log_in(page, school["address"], school["ines"])
@@ -152,6 +154,7 @@ def test_back_from_a_cell_of_its_own_page_the_table_is_new(page, school):
     assert numbers(page)[-1][1:] == ["50 %", "20", "–"]
 
 
+@pytest.mark.full
 def test_on_a_phone_the_table_scrolls_inside_and_a_cell_opens_as_a_page(page, school):
     page.set_viewport_size({"width": 360, "height": 740})
     log_in(page, school["address"], school["ines"])
@@ -163,6 +166,7 @@ def test_on_a_phone_the_table_scrolls_inside_and_a_cell_opens_as_a_page(page, sc
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
 
 
+@pytest.mark.full
 def test_without_javascript_a_student_leads_to_each_cell(browser, school):
     context = browser.new_context(java_script_enabled=False)
     page = context.new_page()

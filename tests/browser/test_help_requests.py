@@ -51,6 +51,7 @@ def test_asking_keeps_the_answers_and_the_reply_arrives_in_the_exam(alice, live_
     expect(answer).to_have_value("major")
 
 
+@pytest.mark.full
 def test_a_figure_attaches_the_run_that_it_plays(alice, live_site):
     revisions.take_file(LESSON.replace("9.1", "9.2") + ELECTION_FIGURE)
     alice.goto(f"{live_site}/lessons/9.2/")

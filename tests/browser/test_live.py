@@ -76,6 +76,7 @@ def test_an_answer_from_a_failed_laptop_is_accepted_on_live(open_device, schedul
     expect(phone.get_by_role("heading", level=1)).to_contain_text("open on another device")
 
 
+@pytest.mark.full
 def test_the_hold_leaves_a_lab_an_editor_and_a_board_working(open_device, scheduled):
     edit_lesson(LESSON + quiz_of(ELECT, question(), studio_cases.QUESTION))
     page, refused = open_device("alice"), []

@@ -175,6 +175,7 @@ def test_staff_set_up_a_second_factor_and_use_it(person, page, settings):
     person.expect_promotion()
 
 
+@pytest.mark.full
 def test_a_password_connects_single_sign_on_which_then_confirms(person, settings):
     settings.REQUIRE_SCHOOL_LOGIN = True
     person.enter_password("ines", INSIDE)
@@ -184,6 +185,7 @@ def test_a_password_connects_single_sign_on_which_then_confirms(person, settings
     person.expect_promotion()
 
 
+@pytest.mark.full
 def test_a_password_connects_the_lms_which_then_confirms(person, page, settings):
     settings.REQUIRE_SCHOOL_LOGIN, settings.OIDC_ISSUER = True, ""
     person.enter_staff_password()
@@ -196,6 +198,7 @@ def test_a_password_connects_the_lms_which_then_confirms(person, page, settings)
     person.expect_promotion()
 
 
+@pytest.mark.full
 @pytest.mark.usefixtures("live_site")  # whose worker computes the lab's poster
 def test_without_guests_a_lab_leads_to_the_login_and_back(person, page, settings):
     settings.ALLOW_GUESTS = False

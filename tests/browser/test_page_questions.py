@@ -55,6 +55,7 @@ def test_feedback_and_the_focus_stay_with_the_question(page, live_site):
     assert violations(page, "answered") == []
 
 
+@pytest.mark.full
 def test_a_button_stays_readable_while_its_answer_is_checked(page, live_site):
     revisions.take_file(LESSON + write_inline(TRIPS))
     page.goto(f"{live_site}/lessons/9.1/")
@@ -67,6 +68,7 @@ def test_a_button_stays_readable_while_its_answer_is_checked(page, live_site):
     assert violations(page, "waiting") + in_the_dark(page, "waiting") == []
 
 
+@pytest.mark.full
 def test_without_javascript(browser, live_site):
     revisions.take_file(LESSON + write_inline(TRIPS, ORDER, VOTES))
     with browser.new_context(java_script_enabled=False) as context:

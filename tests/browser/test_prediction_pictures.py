@@ -54,6 +54,7 @@ def test_keys_are_selected_on_the_ring_and_marked_there(page, live_site):
     expect(opened.value.get_by_text("epoch 1", exact=True)).to_have_count(0, timeout=60_000)
 
 
+@pytest.mark.full
 def test_a_server_is_chosen_by_tap_or_keyboard_and_its_key_has_one_name(page, live_site):
     block = find_block("q-8-2-gray-name", without="(needs-pages|pool)")
     revisions.take_file(LESSON + quiz_of(block.replace("q-8-2-gray-name", "q-gray")))

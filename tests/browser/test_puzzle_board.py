@@ -84,6 +84,7 @@ def test_steps_are_arranged_saved_and_played(page, live_site, student):
     expect(page.get_by_text("has replaced the committed one")).to_be_visible(timeout=30_000)
 
 
+@pytest.mark.full
 def test_a_set_is_chosen_in_a_page(page, live_site):
     revisions.take_file(LESSON + write_inline(write_puzzle("transactions", "atomic-commit")))
     page.goto(f"{live_site}/lessons/9.1/")

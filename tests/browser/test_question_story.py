@@ -18,7 +18,7 @@ from tests.editor_page import confirm, edit, go_to_end, insert, press, ready
 from tests.lab_page import log_in
 from tests.question_forms import add_question, fill
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 LESSON = '---\nid: "9.1"\ntitle: Votes\n---\n# Votes\n\n## One\n\nText.\n'
 BANK = b"Raft needs a majority.{T}\n\nWho leads?{=n1 ~%50%n2 ~n3}\n\nJust words."
 SLOW_MS = 30_000

@@ -20,6 +20,7 @@ from tests.tiers import sample
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
+@pytest.mark.full
 def test_a_student_answers_hands_in_and_looks_back(alice, live_site, scheduled):
     begin(alice, live_site)
     answer_all(alice)
@@ -34,6 +35,7 @@ def test_a_student_answers_hands_in_and_looks_back(alice, live_site, scheduled):
     assert (cell.points, cell.max) == (100, 100)
 
 
+@pytest.mark.full
 def test_what_was_typed_is_there_after_a_reload(alice, live_site):
     begin(alice, live_site)
     alice.get_by_label("Three", exact=True).check()
@@ -73,6 +75,7 @@ def test_offline_the_answer_waits_in_the_browser(alice, live_site):
     assert Attempt.objects.get().items.get(slot=1).draft == "b"
 
 
+@pytest.mark.full
 def test_what_was_answered_before_the_script_came_is_kept(alice, live_site):
     held = []
     alice.route("**/quiz/attempt*.js", lambda route: held.append(route))
@@ -87,6 +90,7 @@ def test_what_was_answered_before_the_script_came_is_kept(alice, live_site):
     assert (kept.get(slot=1).draft, kept.get(slot=4).draft) == ("b", "majority")
 
 
+@pytest.mark.full
 def test_what_was_never_confirmed_is_offered_and_not_sent(alice, live_site):
     begin(alice, live_site)
     url = alice.url
@@ -103,6 +107,7 @@ def test_what_was_never_confirmed_is_offered_and_not_sent(alice, live_site):
     assert Attempt.objects.get().items.get(slot=4).draft == "majority"
 
 
+@pytest.mark.full
 def test_what_cannot_be_read_is_said_and_stays(alice, live_site):
     begin(alice, live_site)
     box = alice.locator("#q3").get_by_role("textbox")
@@ -120,6 +125,7 @@ def test_what_cannot_be_read_is_said_and_stays(alice, live_site):
     assert Attempt.objects.get().state == State.IN_PROGRESS
 
 
+@pytest.mark.full
 def test_enter_in_a_field_saves_and_does_not_submit(alice, live_site):
     begin(alice, live_site)
     answer_all(alice)
@@ -165,6 +171,7 @@ def test_when_the_time_is_up_the_page_shows_what_was_handed_in(alice, live_site,
     assert Attempt.objects.get().items.get(slot=1).responses.get(kind="final").answer == "b"
 
 
+@pytest.mark.full
 def test_a_countdown_begins_a_day_before_the_end(alice, live_site, scheduled):
     begun = timezone.now()
     QuizSchedule.objects.update(time_limit_s=None, closes_at=begun + datetime.timedelta(days=23))

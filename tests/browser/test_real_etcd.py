@@ -150,6 +150,7 @@ def test_a_first_start_shows_its_progress_and_the_recording_until_the_console_ca
     expect(output).to_be_empty()
 
 
+@pytest.mark.full
 def test_a_guide_sees_an_election_that_happens_during_a_reload(page, live_site, starting):
     """The page's last frame has moved the playhead past the election, without drawing it."""
     _, journal, recorder = starting

@@ -95,6 +95,7 @@ def test_an_instructor_applies_a_regrade_and_takes_it_back_while_the_page_waits(
     assert points(school) == [0] * 4 + [100]
 
 
+@pytest.mark.full
 def test_it_works_without_javascript(browser, live_site, school):
     context = browser.new_context(java_script_enabled=False)
     page = context.new_page()
@@ -113,6 +114,7 @@ def test_it_works_without_javascript(browser, live_site, school):
     context.close()
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.full)])
 def test_every_page_of_a_regrade_can_be_read_and_fits_a_phone(page, live_site, school, theme):
     page.emulate_media(color_scheme=theme)

@@ -19,7 +19,7 @@ from academy.runtime.paths import ROOT
 from tests.browser.quiz_page import answer_all, begin, saved
 from tests.lab_page import log_in
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 
 
 class WebProcess:

@@ -75,6 +75,7 @@ def test_a_link_shows_another_visitor_the_same_moment_and_what_they_do_is_theirs
     visitor.context.close()
 
 
+@pytest.mark.full
 def test_a_visitor_who_follows_a_link_and_does_nothing_leaves_nothing(lab, browser):
     link = shared_link(lab)
     before = Run.objects.count()
@@ -88,6 +89,7 @@ def test_a_visitor_who_follows_a_link_and_does_nothing_leaves_nothing(lab, brows
     visitor.context.close()
 
 
+@pytest.mark.full
 def test_a_hundred_seeds_and_one_of_them_opened_by_keyboard(lab):
     lab.get_by_role("button", name="Run again with other seeds").click()
     lab.get_by_label("Seconds per run").fill("3")
@@ -130,6 +132,7 @@ def test_a_red_square_opens_at_its_violation(page, live_site):
         cancel.click()
 
 
+@pytest.mark.full
 def test_a_run_is_named_duplicated_exported_deleted_and_imported_again(lab, live_site, tmp_path):
     lab.goto(f"{live_site}/runs/")
     row = lab.locator(".run-list > li")

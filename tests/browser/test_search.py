@@ -19,6 +19,7 @@ def at(page, live_site):
     return go
 
 
+@pytest.mark.full
 def test_a_slash_leads_to_the_box_and_enter_to_what_is_found(at):
     page = at("/lessons/8.5/")
     page.keyboard.press("/")
@@ -30,6 +31,7 @@ def test_a_slash_leads_to_the_box_and_enter_to_what_is_found(at):
     expect(page.locator(".found a").first).to_be_visible()
 
 
+@pytest.mark.full
 def test_a_slash_in_a_lab_stays_there(at):
     page = at(address_of("8.5", "lab-raft-first"))
     page.wait_for_function("() => document.querySelector('lab-run').view")
@@ -38,6 +40,7 @@ def test_a_slash_in_a_lab_stays_there(at):
     expect(page.locator("#bar-q")).not_to_be_focused()
 
 
+@pytest.mark.full
 def test_on_a_narrow_screen_a_slash_leads_to_the_page(at):
     page = at("/", width=360)
     expect(page.locator("#bar-q")).to_be_hidden()
@@ -74,6 +77,7 @@ def test_a_refusal_is_shown_where_the_results_would_be(at):
     expect(page.locator("#found-said")).to_contain_text("At most 200 characters")
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("width", [1280, 360])
 def test_the_map_leads_by_keyboard_from_a_lesson_to_the_prerequisites_of_a_concept(at, width):
     fits = "map => map.scrollWidth <= map.clientWidth && document.body.scrollWidth <= innerWidth"

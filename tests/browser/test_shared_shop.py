@@ -12,7 +12,7 @@ from tests.browser.axe import in_the_dark, violations
 from tests.lab_page import log_in
 from tests.studio_cases import pass_brief
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 
 
 def pass_chapter(user, slug):

@@ -60,6 +60,7 @@ def test_a_first_login_makes_an_account_and_never_takes_one_by_its_address(page,
     expect(page.locator(".bar .who")).to_have_count(0)
 
 
+@pytest.mark.full
 def test_the_owner_of_an_account_connects_it_and_disconnects_it(page, site):
     alice = User.objects.create_user("alice", password="correct-horse-9")
     log_in(page, site, alice)
@@ -84,6 +85,7 @@ def test_the_owner_of_an_account_connects_it_and_disconnects_it(page, site):
     assert Entry.objects.filter(content_type__model="socialaccount", actor=alice).count() == 2
 
 
+@pytest.mark.full
 def test_a_provider_that_fails_is_explained(page, site, settings, client, issuer):
     settings.OIDC_CLIENT_SECRET = "wrong"
     sign_on(page, site, "jane")

@@ -55,8 +55,9 @@ DELAYS = {
     "workers": (["rewound", "chunk"], "Your action is saved, and is waiting"),
     "network": (["rewound", "chunk", "accepted"], "Waiting for the site to confirm your action"),
 }
-IN_CI = [("sharding", "workers"), ("raft", "network"), ("caching", "network")]
-OTHERS = [("sharding", "network"), ("raft", "workers"), ("caching", "workers")]
+CASES = [
+    (slug, delay) for slug in ("raft", "sharding", "caching") for delay in ("network", "workers")
+]
 
 
 def open_with_a_node_down(page, site, user, slug):
@@ -121,7 +122,7 @@ def alice(django_user_model):
     return django_user_model.objects.create_user("alice")
 
 
-@pytest.mark.parametrize(("slug", "delay"), sample(IN_CI + OTHERS, len(IN_CI)))
+@pytest.mark.parametrize(("slug", "delay"), sample(CASES))
 def test_with_late_replies_every_frame_is_in_the_stored_run(page, live_site, alice, slug, delay):
     kinds, message = DELAYS[delay]
     open_with_a_node_down(page, live_site, alice, slug)
@@ -137,6 +138,7 @@ def test_with_late_replies_every_frame_is_in_the_stored_run(page, live_site, ali
     check_against_replay(page, slug)
 
 
+@pytest.mark.full
 def test_a_silent_connection_ends_the_wait_and_the_action_still_counts(page, live_site, alice):
     open_with_a_node_down(page, live_site, alice, "raft")
     page.evaluate("() => network.late = ['rewound', 'chunk', 'accepted', 'welcome', 'marks']")

@@ -98,6 +98,7 @@ def test_a_visitor_stops_the_leader_and_watches_the_next_election(lesson):
     assert [c.action for c in run.commands.all()] == ["crash"]
 
 
+@pytest.mark.full
 def test_scrubbing_back_shows_the_old_leader_and_a_reload_is_at_the_same_run(lesson):
     stopped, term = stop_the_leader(lesson)
     until(lesson, f"{LEADER}?.state.term > {term}")
@@ -133,6 +134,7 @@ def test_acting_in_the_past_makes_a_branch_and_the_first_run_stays(lesson):
     assert [c.action for c in branch.commands.all()] == ["partition"]
 
 
+@pytest.mark.full
 def test_the_keyboard_alone_stops_a_node(lesson):
     until(lesson, LEADER)
     lesson.locator('.target[data-target="node n2"]').first.press("Enter")

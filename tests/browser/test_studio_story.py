@@ -18,7 +18,7 @@ from tests.browser.people import join_with_homework
 from tests.lab_page import until
 from tests.studio_cases import lacking
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 
 JUDGED = {"timeout": 120_000}
 
@@ -62,7 +62,6 @@ def test_from_a_brief_to_the_gallery(page, live_site):
     assert errors == []
 
 
-@pytest.mark.full
 def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
     errors = []
     page.on("pageerror", lambda error: errors.append(error))
@@ -97,7 +96,6 @@ def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
     assert errors == []
 
 
-@pytest.mark.full
 def test_a_rehearsal_has_a_result_and_leaves_the_numbers_of_the_judge_alone(page, live_site):
     start(page, live_site)
     bill, result = page.locator(".board-bill"), page.locator(".board-rehearsal")
@@ -123,7 +121,6 @@ def test_a_rehearsal_has_a_result_and_leaves_the_numbers_of_the_judge_alone(page
     expect(bill).to_contain_text("The fixed cost is $196")
 
 
-@pytest.mark.full
 def test_the_shop_is_solved_on_a_phone_by_roles_and_names_alone(new_context, live_site):
     page = new_context(viewport={"width": 320, "height": 700}, has_touch=True).new_page()
     page.goto(f"{live_site}/studio/briefs/shop/")
@@ -163,7 +160,6 @@ def test_the_shop_is_solved_on_a_phone_by_roles_and_names_alone(new_context, liv
     page.wait_for_function("() => heard.join().includes('Service: partly down')", **JUDGED)
 
 
-@pytest.mark.full
 def test_the_board_of_a_failed_run_says_what_split_brain_did_to_the_customers(page, live_site):
     page.goto(f"{live_site}/studio/briefs/bank/")
     expect(page.get_by_role("heading", name="What is not judged")).to_be_visible()

@@ -58,6 +58,7 @@ def test_the_keyboard_shows_it_and_escape_closes_it(at):
     page.wait_for_url("**/concepts/*/")
 
 
+@pytest.mark.full
 def test_every_definition_fits_a_narrow_screen_beside_its_term(at):
     page = at(width=360, height=640)
     for term in page.locator(TERM).all():

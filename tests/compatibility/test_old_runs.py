@@ -20,6 +20,7 @@ from labs.releases import installed, release, replay
 from labs.runs import files
 from labs.runs.spec import played
 from tests.lab_page import log_in, player, scrub, show_panel, until
+from tests.tiers import sample
 
 pytestmark = pytest.mark.slow
 
@@ -155,24 +156,16 @@ def watched(page, live_site, run):
     return errors
 
 
-QUICK = "6c0907c/raft"
+WATCHED = [
+    "7ac5106/studio",
+    "7ac5106/autoscale",
+    "6c0907c/raft",
+    "6c0907c/caching",
+    "6c0907c/sharding",
+]
 
 
-@pytest.mark.parametrize(
-    "name",
-    [
-        QUICK,
-        *(
-            pytest.param(name, marks=pytest.mark.slow)
-            for name in (
-                "6c0907c/caching",
-                "6c0907c/sharding",
-                "7ac5106/autoscale",
-                "7ac5106/studio",
-            )
-        ),
-    ],
-)
+@pytest.mark.parametrize("name", sample(WATCHED))
 def test_an_old_run_is_watched_and_scrubbed_with_all_its_panels(name, page, live_site, imported):
     frames = []
     page.on(
@@ -191,7 +184,7 @@ def test_an_old_run_is_watched_and_scrubbed_with_all_its_panels(name, page, live
 
 
 def test_an_old_run_takes_commands_and_a_new_one_has_the_current_lab(page, live_site, imported):
-    run = imported(QUICK)
+    run = imported("6c0907c/raft")
     watched(page, live_site, run)
     act = "p.session.act({action: 'heal', args: {}, at_us: 90_000_000})"
     assert player(page, act)["ok"]

@@ -40,6 +40,7 @@ def assert_nothing_is_lost(site, checkout, labs):
     return found
 
 
+@pytest.mark.full
 def test_a_site_of_6c0907c(site):
     site(ROOT, "restore", HERE / "made_with_6c0907c/attempts.backup")
     assert_nothing_is_lost(site, ROOT, {"raft", "sharding", "caching"})

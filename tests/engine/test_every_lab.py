@@ -3,6 +3,8 @@
 The tests that take only a lab's definition apply to all labs. The others are driven by the data in
 a lab's `tests/contract.py` (see `labs.engine.contract`), and a lab without that file has none of
 them. Runs are deterministic, so one that several tests need is computed once.
+
+CI plays the golden traces and the digests of all labs, and the other runs only for the main ones.
 """
 
 import json
@@ -19,6 +21,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from academy.operations.testing.pytest_tiers import MAIN_LABS
 from academy.runtime.paths import ROOT as PACKAGE
 from academy.runtime.paths import shipped
 from labs.catalog import find, folder, slugs
@@ -56,12 +59,21 @@ CONTRACTS = {
 }
 
 
-def each(name, cases_of, labs=LABS, sampled=False):
-    """Parametrizes a test with a slug, and as `name` with each of `cases_of(slug)`. If it is
-    `sampled`, CI runs the first case of each lab, and the full tier the others.
+def mark_tier(slug, is_in_ci=True):
+    return [] if is_in_ci and slug in MAIN_LABS else [pytest.mark.full]
+
+
+each_lab = pytest.mark.parametrize(
+    "slug", [pytest.param(slug, marks=mark_tier(slug)) for slug in LABS]
+)
+
+
+def each(name, cases_of, labs=LABS, sampled=False, is_cheap=False):
+    """Parametrizes a test with a slug, and as `name` with each of `cases_of(slug)`. CI runs the
+    cases of the main labs, only their first if the test is `sampled`, and all if it `is_cheap`.
     """
     cases = [
-        pytest.param(slug, case, marks=[pytest.mark.full] if sampled and at else [])
+        pytest.param(slug, case, marks=[] if is_cheap else mark_tier(slug, not (sampled and at)))
         for slug in labs
         for at, case in enumerate(cases_of(slug))
     ]
@@ -113,7 +125,7 @@ def chunks_of(run, log, until_us=SECONDS * S):
     return chunks
 
 
-@pytest.mark.parametrize("slug", LABS)
+@each_lab
 @settings(max_examples=25 if SOAK else 4 if IS_FULL else 2, deadline=None)
 @given(data=st.data(), seed=st.integers(0, 2**31 - 1), at=st.integers(0, 3))
 def test_a_run_with_dumps_and_rewinds_has_the_bytes_of_its_log_replayed_at_once(
@@ -173,7 +185,9 @@ def test_two_processes_under_different_hash_seeds_give_the_same_digest(slug, dig
 
 
 @pytest.mark.quick
-@each("golden", lambda slug: sorted(folder(slug).glob("tests/golden-*.txt")), CONTRACTS)
+@each(
+    "golden", lambda slug: sorted(folder(slug).glob("tests/golden-*.txt")), CONTRACTS, is_cheap=True
+)
 def test_a_golden_trace_is_what_its_first_line_prints(slug, golden, capsys):
     """Rewriting one is a decision, and calls for a new version of the lab."""
     command, trace = golden.read_text(encoding="utf-8").split("\n", 1)
@@ -212,7 +226,7 @@ def check_schema(lab, chunk):
     assert json.loads(chunk.frame(3))["revision"] == 3
 
 
-@pytest.mark.parametrize("slug", LABS)
+@each_lab
 def test_every_scenario_gives_events_of_the_schema_within_the_limits(slug):
     for scenario in find(slug).scenarios:
         played = left_alone(slug, scenario, SECONDS * S, {})  # which checks its first chunks

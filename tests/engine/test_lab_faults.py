@@ -11,6 +11,7 @@ from labs.engine.commands import apply
 from labs.engine.events import FlowEvent, MessageEvent, NoteEvent, StateEvent
 from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of, play
+from tests.tiers import covering_labs
 
 pytestmark = pytest.mark.quick
 
@@ -107,7 +108,7 @@ def has_effect(lab, action):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("slug", slugs())
+@pytest.mark.parametrize("slug", covering_labs(slugs()))
 def test_every_fault_that_is_offered_has_an_effect(slug):
     lab = find(slug)
     offered = [action for action in lab.actions if action.name in GENERAL]

@@ -18,7 +18,7 @@ from labs.exercises.case_run import CaseRun, chunks
 from labs.exercises.judge import judge
 from labs.releases import shipped
 from tests.exercise_cases import SEARCHING, abridge
-from tests.tiers import repeats
+from tests.tiers import covering, repeats, sample
 
 pytestmark = pytest.mark.slow
 
@@ -36,8 +36,15 @@ every_exercise = pytest.mark.parametrize("exercise", EXERCISES.values(), ids=EXE
 # An exercise that was written for an earlier release need not meet later demands.
 SHIPPED = {slug: one for slug, one in TASKS.items() if one.lab.slug in shipped()[-1].labs}
 every_shipped_task = pytest.mark.parametrize("exercise", SHIPPED.values(), ids=SHIPPED)
-every_wrong = pytest.mark.parametrize(("exercise", "wrong"), WRONG.values(), ids=WRONG)
-every_bug = pytest.mark.parametrize("bug", BUGS.values(), ids=BUGS)
+every_wrong = pytest.mark.parametrize(
+    ("exercise", "wrong"), covering(WRONG.values(), lambda of, _: {of.slug}), ids=WRONG
+)
+every_bug = pytest.mark.parametrize("bug", sample(BUGS.values(), 2), ids=BUGS)
+
+
+def two_in_ci(tasks):
+    cases = covering(tasks.values(), lambda one: {one.slug} & {"broadcast", "raft-election"})
+    return pytest.mark.parametrize("exercise", cases, ids=tasks)
 
 
 def cases(exercise):
@@ -134,7 +141,7 @@ def shrinks_fairly(exercise, wrong):
     return found.case
 
 
-@every_exercise
+@two_in_ci(EXERCISES)
 def test_a_counterexample_is_small(exercise):
     case = shrinks_fairly(exercise, exercise.wrong[0])
     assert len(case.calls) <= OPERATIONS_MAX
@@ -166,7 +173,7 @@ def age(ticks=[]):
 """
 
 
-@every_shipped_task
+@two_in_ci(SHIPPED)
 def test_a_node_that_stops_after_five_minutes_of_ticks_does_not_pass(exercise):
     [long] = (test for test in exercise.tests if test.long)
     text = exercise.reference.text
@@ -176,7 +183,7 @@ def test_a_node_that_stops_after_five_minutes_of_ticks_does_not_pass(exercise):
     assert violation and violation.rule.name != "keeps-running"
 
 
-@every_exercise
+@two_in_ci(EXERCISES)
 def test_jails_give_the_same_run_as_the_trusted_path(exercise):
     assert_same_run_in_jails(exercise, hardest(exercise))
 
@@ -233,7 +240,7 @@ def test_the_fix_holds_and_the_faulty_node_does_not(bug):
     assert CaseRun(only, bug.source, only.tests[-1].fixed).violation().rule.name == bug.breaks
 
 
-@every_bug
+@pytest.mark.parametrize("bug", BUGS.values(), ids=BUGS)
 def test_a_bug_gives_no_reference_solution_away(bug):
     for exercise in EXERCISES.values():
         words = (source.text.split() for source in (bug.repair.reference, exercise.reference))

@@ -146,7 +146,7 @@ def ask(*values):
     )
 
 
-@pytest.mark.parametrize("slug", WRONG)
+@pytest.mark.parametrize("slug", sample(WRONG, 2))
 def test_a_reference_holds_in_one_run_of_each_test(program, slug):
     cheap = (test for test in EXERCISES[slug].tests if slug == "broadcast" or not test.long)
     tests = tuple(replace(test, seeds=1) for test in cheap)

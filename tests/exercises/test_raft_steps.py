@@ -105,7 +105,7 @@ def test_another_design_holds_and_reaches_silver(step, source):
     assert (verdict.outcome, verdict.tier) == ("holds", "Silver"), verdict.text
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.parametrize("design", ["pipelined", "loops"])
 def test_a_right_design_survives_every_strike(design):
     verdict = judge(replace(SNAPSHOTS, tests=STRIKES, tiers=()), RIGHT[design], timed=False)

@@ -17,7 +17,7 @@ from labs.engine.events import FaultEvent
 from labs.engine.simulation import Simulation
 from labs.engine.testing import commands_of
 from tests.javascript.node import evaluate
-from tests.tiers import covering_labs
+from tests.tiers import covering
 
 pytestmark = pytest.mark.slow
 
@@ -93,7 +93,7 @@ def list_field_types(slug: str) -> set[str]:
     return {arg.type for action in find(slug).actions for arg in action.args}
 
 
-@pytest.mark.parametrize("slug", covering_labs(slugs(), list_field_types))
+@pytest.mark.parametrize("slug", covering(slugs(), list_field_types))
 def test_every_action_does_something_with_what_its_form_offers(slug: str) -> None:
     lab = find(slug)
     idle = {action.name for action in lab.actions} - NEED_A_SETUP.get(slug, set())

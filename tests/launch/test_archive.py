@@ -113,6 +113,7 @@ def test_a_restored_site_is_the_one_that_was_backed_up(site, database, data, bac
         assert server.execute(similar, [f"{name}%"]).fetchall() == [(name,)]
 
 
+@pytest.mark.full
 def test_a_restore_without_the_key_says_what_is_lost_and_brings_no_deleted_account_back(
     site, database, data, backup
 ):
@@ -125,6 +126,7 @@ def test_a_restore_without_the_key_says_what_is_lost_and_brings_no_deleted_accou
     assert "zoe" not in str(after["accounts_user"]) and "have been deleted again: 1" in said
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("is_damaged", [False, True])
 def test_a_database_that_no_backup_can_bring_back_is_kept(site, database, tmp_path, is_damaged):
     before, backup = everything(database), tmp_path / "with-notes.academy"
@@ -214,6 +216,7 @@ def test_a_failure_in_the_middle_leaves_the_site_as_it_was(site, database, backu
     assert everything(database) == before
 
 
+@pytest.mark.full
 def test_an_upgrade_backs_up_first_and_names_the_file(site, database, data):
     with psycopg.connect(database) as server:
         server.execute("DELETE FROM django_migrations WHERE app = 'sessions'")

@@ -239,6 +239,7 @@ def run_trial(prefix):
     assert trial.returncode == 0
 
 
+@pytest.mark.full
 @needs_caddy
 def test_a_site_answers_through_caddy_with_the_policy_of_its_file(install, prefix):
     install("--domain", DOMAIN, "--yes")

@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import msgspec
 import psycopg
+import pytest
 import redis
 
 from academy.backups.status import KEY, Status
@@ -15,6 +16,8 @@ from academy.runtime.paths import command_line
 from academy.runtime.redis_addresses import in_database
 from tests.launch.database_contents import everything
 from tests.launch.running_site import environment, manage, query, up
+
+pytestmark = pytest.mark.full
 
 WORK = """
 from academy.accounts.models import User

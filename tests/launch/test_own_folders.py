@@ -66,6 +66,7 @@ def test_a_lab_in_a_folder_of_ones_own_runs(run, labs):
     assert len(said.strip()) == 32
 
 
+@pytest.mark.full
 def test_faulty_labs_are_named_and_keep_nobody_from_the_others(run, labs, tmp_path):
     (labs / "broken").mkdir()
     (labs / "broken" / "__init__.py").write_text("\nLAB = 1 / 0\n")
@@ -77,6 +78,7 @@ def test_faulty_labs_are_named_and_keep_nobody_from_the_others(run, labs, tmp_pa
     assert f"file='{tmp_path}/gone', line=1, what='There is no such folder." in said
 
 
+@pytest.mark.full
 def test_an_installed_package_declares_its_labs(run, labs, tmp_path):
     (tmp_path / "mine").mkdir()
     (tmp_path / "mine" / "__init__.py").touch()
@@ -97,7 +99,7 @@ def test_lessons_of_ones_own_are_in_the_course_and_a_broken_type_is_named(run, l
     assert f"{lessons}/questions/broken.py" in said
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_a_lesson_of_ones_own_replaces_the_one_with_its_number(run, lessons):
     (lessons / "8.5.md").write_text("Mine.\n")
     code = """

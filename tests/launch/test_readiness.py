@@ -8,6 +8,7 @@ import pytest
 
 from academy.operations.launch import readiness, site_programs
 from academy.operations.launch.ports import free_port
+from tests.tiers import sample
 
 # Celery's command line, after a line that breaks something in the worker
 CELERY = "import academy.celery, time; {}; from celery.__main__ import main; main()"
@@ -51,11 +52,13 @@ def test_a_worker_that_computes_is_ready_while_postgresql_answers(
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("queue", "fault", "reason"),
-    [
-        ("live", NO_LOOP, "none of its processes computes live runs"),
-        ("nothing-is-sent-here", HANG, "none of its processes has started"),
-        ("sandbox", NO_LANDLOCK, "the jail does not work here"),
-    ],
+    sample(
+        [
+            ("live", NO_LOOP, "none of its processes computes live runs"),
+            ("nothing-is-sent-here", HANG, "none of its processes has started"),
+            ("sandbox", NO_LANDLOCK, "the jail does not work here"),
+        ]
+    ),
     ids=["no loop", "no process", "no sandbox"],
 )
 def test_a_worker_that_answers_but_cannot_compute_is_not_ready(

@@ -55,6 +55,7 @@ def test_postgresql_starts_again_on_its_data_even_without_its_passwords(postgres
         assert server.execute("SELECT answer FROM kept").fetchone() == (42,)
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("user", ["postgres", "manager"])
 def test_the_scripts_of_compose_create_two_ordinary_roles(postgresql, data, monkeypatch, user):
     with postgresql() as url:
@@ -209,6 +210,7 @@ def test_a_machine_without_redis_is_told_what_to_install(data, children, monkeyp
         PrivateRedis(data, None, Supervisor(children)).start()
 
 
+@pytest.mark.full
 def test_servers_start_in_a_folder_of_any_name(data, children):
     """Spaces, quotes, other letters, and longer than the path of a socket may be."""
     odd = DataDirectory(data.path.parent / """it's "100%" \\ %20 ünï $HOME""" / ("long" * 30))

@@ -108,7 +108,7 @@ def test_other(): pass
 """
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_a_test_that_cannot_run_is_listed_with_its_remedy_and_fails_in_ci(run_pytest):
     remedy = "Needs PgBouncer. To enable: sudo apt-get install pgbouncer"
     output = run_pytest(WITHOUT_PGBOUNCER, ACADEMY_TEST_REQUIRE_ALL="")

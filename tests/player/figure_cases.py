@@ -3,7 +3,7 @@
 import pytest
 
 from labs import catalog
-from tests.tiers import covering_labs
+from tests.tiers import covering, covering_labs
 
 FIGURES = [
     pytest.param(slug, figure, id=f"{slug}-{figure['name']}")
@@ -11,6 +11,4 @@ FIGURES = [
     for figure in catalog.find(slug).info()["figures"]
 ]
 FOR_EACH_PICTURE = covering_labs(FIGURES, lambda slug, figure: {figure["picture"]})
-FOR_EACH_CONTROL = covering_labs(
-    FIGURES, lambda slug, figure: {c["kind"] for c in figure["controls"]}
-)
+FOR_EACH_CONTROL = covering(FIGURES, lambda slug, figure: {c["kind"] for c in figure["controls"]})

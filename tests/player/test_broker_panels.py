@@ -20,6 +20,7 @@ def test_a_log_shows_its_readers_and_keeps_what_they_have_read(stage: Any) -> No
     expect(partition.locator(".lags")).to_have_text("consumer 1 1 behind")
 
 
+@pytest.mark.full
 def test_a_queue_shows_only_what_is_not_done(stage: Any) -> None:
     a_run(stage, "pipeline", "queue", 2)
     scrub(stage.page, 1.2)

@@ -93,6 +93,7 @@ def test_a_full_shard_looks_full_and_the_head_says_that_requests_fail(stage):
     expect(page.locator(".node.overloaded")).to_have_count(0)
 
 
+@pytest.mark.full
 def test_the_figures_in_the_head_are_those_of_all_requests(stage):
     run = a_run(stage, "sharding", "steady", 6)
     scrub(stage.page, 5)

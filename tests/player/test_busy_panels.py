@@ -19,6 +19,7 @@ from tests.player.panel_page import (
     tab,
     until,
 )
+from tests.tiers import sample
 
 pytestmark = pytest.mark.slow
 
@@ -74,14 +75,17 @@ MOMENTS = [400_000, 1_300_000, 2_050_000, 2_650_000, 3_500_001, 4_000_000, 5_270
 
 @pytest.mark.parametrize(
     ("lab", "scenario", "tabs"),
-    [
-        (
-            "sharding",
-            "tenth-ring",
-            ["Key space", "Load by shard", "Latency of reads", "Throughput", "Keys moved"],
-        ),
-        ("caching", "write-back", ["Cache content", "Hit ratio", "Requests", "One request"]),
-    ],
+    sample(
+        [
+            ("caching", "write-back", ["Cache content", "Hit ratio"]),
+            ("caching", "write-back", ["Requests", "One request"]),
+            (
+                "sharding",
+                "tenth-ring",
+                ["Key space", "Load by shard", "Latency of reads", "Throughput", "Keys moved"],
+            ),
+        ]
+    ),
 )
 def test_forward_backward_and_by_jump_every_panel_shows_the_same(
     stage: Any, lab: str, scenario: str, tabs: list[str]
@@ -89,9 +93,8 @@ def test_forward_backward_and_by_jump_every_panel_shows_the_same(
     a_run(stage, lab, scenario, 7)
     page = stage.page
     scrub(page, 6)  # what was seen once stays on charts: see it all first
-    if tabs[1:]:
-        tab(page, next(name for name in tabs if name in ("Latency of reads", "Hit ratio")))
-        drawn(page)
+    tab(page, "Hit ratio" if lab == "caching" else "Latency of reads")
+    drawn(page)
     for name in tabs:
         tab(page, name)
         told = page.evaluate(PICTURES, MOMENTS)
@@ -143,6 +146,7 @@ def test_twelve_owners_of_128_points_each_can_be_told_apart_and_read(stage: Any)
     assert {name for name in lens if name} <= {*owners[-8:], *owners[:9]}
 
 
+@pytest.mark.full
 def test_pointing_and_keys_tell_owner_and_range(stage: Any) -> None:
     run = a_run(
         stage, "sharding", "steady", 1, shards=12, virtual_nodes=128, spares=0, rate_per_s=200
@@ -227,6 +231,7 @@ def test_heat_shows_the_numbers_nodes_told_at_the_end_of_each_half_second(
 # Chart
 
 
+@pytest.mark.full
 def test_a_chart_is_loaded_when_it_is_looked_at_and_its_lines_are_the_metric_rows(
     stage: Any, requested: Any
 ) -> None:

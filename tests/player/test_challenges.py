@@ -96,6 +96,7 @@ def classify_pictures(slug, scenario):
     return {(bool(find(slug).free_play), bool(find(slug).subjects))}
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(("slug", "scenario"), covering(SCENARIOS, classify_pictures))
 def test_the_workbench_can_draw_every_figure_that_it_offers(stage, slug, scenario):
     stage.lab, panel = slug, stage.page.locator(".free-play")
@@ -112,6 +113,7 @@ def test_the_workbench_can_draw_every_figure_that_it_offers(stage, slug, scenari
     assert len(stage.created) <= 1, "A subject must not leave the challenge."
 
 
+@pytest.mark.full
 def test_the_buttons_on_the_picture_are_those_of_the_runs_topic(stage):
     stage.lab = "storage"
     for scenario, count in (("racks", 1), ("tiers", 0)):
@@ -138,7 +140,7 @@ def test_a_challenge_is_met_with_the_controls_of_its_figure(stage):
     assert player(page, "p.viewer.now.state.goals['clear-call'].progress") == 1
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_a_figures_slider_keeps_its_keys_in_the_workbench(stage):
     """It works even before its picture has loaded."""
     stage.lab, held = "failover", []

@@ -65,7 +65,7 @@ def test_a_figure_is_tidy_and_its_controls_are_accepted(stage, slug, figure):
     check_figure(BrowserReader(stage), slug, figure)
 
 
-@pytest.mark.parametrize(("slug", "figure"), covering_labs(ADJUSTED.values(), lambda *_: set()))
+@pytest.mark.parametrize(("slug", "figure"), covering_labs(ADJUSTED.values()))
 def test_a_picture_can_show_the_extremes_that_the_recorder_offers(
     engine_reader, slug, figure, request
 ):

@@ -36,7 +36,8 @@ def find_figure(slug, name):
     return next(one for one in find(slug).info()["figures"] if one["name"] == name)
 
 
-@pytest.mark.parametrize(("slug", "figure"), covering_labs(FIGURES, lambda *_: set()))
+@pytest.mark.full
+@pytest.mark.parametrize(("slug", "figure"), covering_labs(FIGURES))
 def test_a_picture_names_its_figure_and_site_and_has_no_hints(engine_reader, slug, figure):
     engine_reader.open(slug, figure)
     engine_reader.advance(500_000)
@@ -45,6 +46,7 @@ def test_a_picture_names_its_figure_and_site_and_has_no_hints(engine_reader, slu
     assert [text for text in words if HINT.search(text)] == []
 
 
+@pytest.mark.full
 def test_a_picture_has_the_numbers_and_settings_of_its_moment(engine_reader):
     figure = find_figure("caching", "eviction")
     engine_reader.open("caching", figure)

@@ -83,6 +83,7 @@ def test_a_phished_code_is_the_one_that_stands_under_alice(engine_reader):
     assert one == other
 
 
+@pytest.mark.full
 def test_a_median_that_rises_while_keys_move_home_is_explained(engine_reader):
     controls = open_on_phone(engine_reader, "sharding", "geo")
     picture = engine_reader.page.locator(".figure-picture")
@@ -92,6 +93,7 @@ def test_a_median_that_rises_while_keys_move_home_is_explained(engine_reader):
     assert "detour" in picture.text_content()
 
 
+@pytest.mark.full
 def test_with_keys_placed_by_hash_most_reads_keep_crossing_an_ocean(engine_reader):
     open_on_phone(engine_reader, "sharding", "geo")
     number = engine_reader.page.locator("[data-number=far] b")
@@ -107,6 +109,7 @@ def test_the_store_is_not_sold_out_before_its_first_delivery(engine_reader):
     assert "0 left" not in read_start(engine_reader)
 
 
+@pytest.mark.full
 def test_nobody_agrees_on_a_key_without_encryption(engine_reader):
     open_on_phone(engine_reader, "crypto", "cipher", tls="off")
     assert "agree on a key" not in read_start(engine_reader)

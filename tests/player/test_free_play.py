@@ -125,6 +125,7 @@ def open_run_at(stage, slug, t_us, *log, **settings):
 SPLIT = (at(1, "partition", nodes=["minority"]), at(1.01, "write_payment"))
 
 
+@pytest.mark.full
 def test_each_side_of_a_split_counts_and_the_fork_stays_in_view(stage):
     page, picture = open_run_at(stage, "raft", 1_250_000, *SPLIT)
     expect(picture).to_contain_text("2 of 5 acks")
@@ -184,6 +185,7 @@ def read_model(page, module, function):
     )
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("single_flight", sample([True, False]))
 def test_single_flight_merges_the_shoppers_of_a_product(stage, single_flight):
     settings = {"single_flight": single_flight, "reads_percent": 100, "database_ms": 400}
@@ -260,6 +262,7 @@ def test_a_run_from_before_the_score_still_draws(stage):
     expect(picture).to_contain_text("107 % load")
 
 
+@pytest.mark.full
 def test_a_rebalancing_that_waits_for_a_stopped_shard_says_so(stage):
     lab, add = find("sharding"), (S, "add_shard", {"node": "spare"})
     [cut_over] = play(lab, 12 * S, [add], lab.scenario("free-play").parameters).notes("cut_over")
@@ -282,6 +285,7 @@ def test_the_figure_of_recovery_says_when_a_database_is_restoring(stage):
     expect(stage.page.locator(".figure-picture > svg")).to_contain_text("Primaryrestoring")
 
 
+@pytest.mark.full
 def test_ten_terms_have_their_own_colours_and_a_spare_is_no_follower(stage):
     handovers = [at(1 + turn / 2, "transfer", node="any-follower") for turn in range(9)]
     page, picture = open_run_at(stage, "raft", 5_900_000, *handovers, think_ms=600_000)
@@ -299,6 +303,7 @@ def test_ten_terms_have_their_own_colours_and_a_spare_is_no_follower(stage):
     expect(page.locator(".st-names span", has_text="spare")).to_have_text(["n6spare", "n7spare"])
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("slug", "name", "step"),
     [
@@ -327,6 +332,7 @@ CROWDED = {
 }
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("slug", CROWDED)
 def test_the_picture_copes_with_another_set_up_and_with_every_node_stopped(stage, slug):
     stage.lab, lab = slug, find(slug)
@@ -343,6 +349,7 @@ def test_the_picture_copes_with_another_set_up_and_with_every_node_stopped(stage
     expect(stage.page.locator(".free-play svg text").first).to_be_visible()
 
 
+@pytest.mark.full
 def test_a_stopped_shard_is_an_outage_before_any_of_its_requests_has_failed(stage):
     stop, start = (3 * S, "crash", {"node": "s3"}), (11 * S, "restart", {"node": "s3"})
     open_run_at(stage, "sharding", 10 * S, stop, start, service_us=50_000)
@@ -353,6 +360,7 @@ def test_a_stopped_shard_is_an_outage_before_any_of_its_requests_has_failed(stag
     expect(status).to_have_text("Earlier requests are timing out")
 
 
+@pytest.mark.full
 def test_a_recovery_is_not_dated_before_the_outage(stage):
     stop, start = (3 * S, "crash", {"node": "s3"}), (4 * S, "restart", {"node": "s3"})
     open_run_at(stage, "sharding", 3_900_000, stop, start, service_us=50_000)

@@ -101,6 +101,7 @@ def test_a_prediction_comes_first_and_is_answered_with_the_result(
     expect(strip(page)).to_contain_text(f"{said} It is down.")
 
 
+@pytest.mark.full
 def test_what_happened_before_the_readers_action_does_not_count(stage: Any) -> None:
     stage.open(
         around="{lab}" + guide("falls", step("crash then became_leader", STOP)) + GUIDE_SCRIPT
@@ -163,6 +164,7 @@ def test_the_reader_chooses_among_the_guides_of_a_lab(stage: Any) -> None:
     expect(strip(page)).to_have_attribute("data-phase", "watch")
 
 
+@pytest.mark.full
 def test_the_title_cannot_give_away_a_later_prediction(stage: Any) -> None:
     asked = step("1s", "Wait.", question="Who?", choices=(GuideChoice(html="A peer", right=True),))
     page = open_with(stage, guide("peer", step("crash", STOP), asked))
@@ -189,6 +191,7 @@ def test_steps_stay_done_over_a_reload_and_can_be_begun_again(stage: Any) -> Non
     stage.hears(lambda: len(stage.created) == 2)
 
 
+@pytest.mark.full
 def test_from_the_workbench_there_is_a_way_back_to_the_link_that_led_there(stage: Any) -> None:
     far = '<p class="far"></p>'
     page = open_with(stage, far, STOP, far)

@@ -4,7 +4,8 @@ import pytest
 
 from tests.player import guide_steps
 from tests.player.conftest import REPLAYS
-from tests.player.guide_steps import GUIDES, play_steps
+from tests.player.guide_steps import GUIDES, kinds_of_steps, play_steps
+from tests.tiers import covering
 
 pytestmark = pytest.mark.slow
 MAKE_MOVE = """async ([text, isFirst]) => {
@@ -23,7 +24,7 @@ MAKE_MOVE = """async ([text, isFirst]) => {
 }"""
 
 
-@pytest.mark.parametrize(("guide", "block"), GUIDES)
+@pytest.mark.parametrize(("guide", "block"), covering(GUIDES, kinds_of_steps))
 def test_a_known_move_leads_to_the_steps_result(engine_reader, monkeypatch, guide, block):
     """The test's own reader makes the moves that need a hand, and `-s` prints them."""
     list_moves, make_move = guide_steps.moves_in, guide_steps.make_move

@@ -35,7 +35,6 @@ from tests.player.guide_steps import (
     WITH_GOALS,
     Pace,
     SteadyPace,
-    find_lab,
     go_back,
     is_playing,
     moves_in,
@@ -46,7 +45,7 @@ from tests.player.guide_steps import (
     read_phase,
 )
 from tests.player.readers import BrowserReader
-from tests.tiers import covering, covering_labs, repeats
+from tests.tiers import covering, repeats
 
 pytestmark = pytest.mark.slow
 
@@ -56,7 +55,7 @@ SEEDS = int(os.environ.get("SEEDS", repeats(1, 20)))
 
 def list_paces():
     """A reader is a seed for pauses. Long ones cost time, so without READERS each guide gets one
-    quick reader and the slowest one. CI plays one guide of each lab with a quick reader.
+    quick reader and the slowest one. CI plays one guide with each quick reader.
     """
     cases = [
         pytest.param(*case.values, number, id=f"{case.id}-reader{number}")
@@ -70,7 +69,7 @@ def list_paces():
         pytest.param(*case.values, 1, id=f"{case.id}-reader1", marks=pytest.mark.full)
         for case in GUIDES
     ]
-    return [*covering(cases, lambda guide, block, number: {block.lab}), *slowest]
+    return [*covering(cases, lambda guide, block, number: {number}), *slowest]
 
 
 @pytest.mark.parametrize(("guide", "block", "number"), list_paces())
@@ -88,9 +87,7 @@ def list_control_kinds(guide, block):
     "pause_us", [pytest.param(FAST_US, marks=pytest.mark.full), SLOW_US], ids=["fast", "slow"]
 )
 @pytest.mark.parametrize("offset", range(SEEDS))
-@pytest.mark.parametrize(
-    ("guide", "block"), covering_labs(WITH_GOALS, list_control_kinds, find_lab)
-)
+@pytest.mark.parametrize(("guide", "block"), covering(WITH_GOALS, list_control_kinds))
 def test_a_guide_with_a_goal_holds_on_any_seed(engine_reader, guide, block, offset, pause_us):
     """The slow reader also checks that waiting does not reach the goal."""
     REPLAYS.clear()
@@ -350,6 +347,7 @@ def test_the_same_action_with_other_arguments_is_a_detour(stage, name, asked, ot
     assert reader.advance(STEP_US_MAX, 0)
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("reloads", [False, True])
 def test_going_back_to_the_guide_restores_the_run(stage, reloads):
     reader, page = BrowserReader(stage), stage.page

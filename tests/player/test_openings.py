@@ -119,6 +119,7 @@ def test_a_recording_opens_with_its_question_and_its_guide_plays_from_the_start(
     assert player(page, "p.clock.t_us") < 3_000_000
 
 
+@pytest.mark.full
 def test_the_poster_alone_draws_the_opening_of_a_recording(stage):
     page = open_recorded(stage, "queries", "joins", parse_guide(WATCHED)[1], is_loaded=False)
     expect(page.locator('[data-number="queries"] b')).to_have_text("21")
@@ -144,6 +145,7 @@ def test_a_result_keeps_its_moment_after_a_return_and_in_the_workbench(stage):
     assert player(page, "p.clock.t_us") == said_us
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("run", ["left in the workbench", "expired"])
 def test_a_result_never_stands_over_another_run(stage, run):
     page = reach_first_result(stage)

@@ -129,6 +129,7 @@ def test_playing_past_the_poster_makes_a_run_that_goes_on_from_it(stage: Any) ->
     assert stage.said[0] == {"kind": "hello", "have": {"revision": 0, "index": 1}}
 
 
+@pytest.mark.full
 def test_without_scripts_the_lessons_own_words_stand_there(stage: Any) -> None:
     html = stage.partial("steady", fallback="<p>Five servers would be here.</p>")
     assert "<p>Five servers would be here.</p>" in html
@@ -232,6 +233,7 @@ def test_acting_before_what_the_scenario_does_later_is_not_called_the_past(stage
     expect(stage.page.locator(".branch")).to_contain_text("This is a new try of")
 
 
+@pytest.mark.full
 def test_a_second_act_at_the_front_goes_into_the_same_run(stage: Any) -> None:
     live(stage)
     run = player(stage.page, "p.session.run")
@@ -412,6 +414,7 @@ def test_after_a_reload_it_is_the_same_run_at_the_same_moment(stage: Any) -> Non
     assert player(stage.page, "p.clock.playing") is False
 
 
+@pytest.mark.full
 def test_links_go_to_a_moment_and_start_a_run_with_other_parameters(stage: Any) -> None:
     stage.open(around=LINK.format('data-moment="12.5"'))
     ready(stage.page)
@@ -424,6 +427,7 @@ def test_links_go_to_a_moment_and_start_a_run_with_other_parameters(stage: Any) 
     assert stage.created[-1]["parameters"] == {"nodes": 7, "loss_percent": 5}
 
 
+@pytest.mark.full
 def test_the_set_up_starts_a_run_of_ones_own(stage: Any) -> None:
     stage.open()
     ready(stage.page)
@@ -505,6 +509,7 @@ def test_a_command_that_is_not_computed_is_said_to_be_waiting(stage: Any) -> Non
     expect(stage.page.locator(".say .line")).not_to_contain_text("is waiting", timeout=20_000)
 
 
+@pytest.mark.full
 def test_where_no_run_can_be_made_it_says_so_and_offers_to_try_again(stage: Any) -> None:
     stage.open(around=LINK.format('data-step="heal"'))
     ready(stage.page)
@@ -617,6 +622,7 @@ def test_a_lab_below_the_fold_has_its_first_picture_already(stage: Any) -> None:
     assert player(stage.page, "p.clock.t_us") == player(stage.page, "p.runs.opensAt")
 
 
+@pytest.mark.full
 def test_with_reduced_motion_it_stands_still_until_asked_and_draws_arrows(stage: Any) -> None:
     stage.page.emulate_media(reduced_motion="reduce")
     stage.open()
@@ -676,6 +682,7 @@ def test_what_the_keyboard_reaches_is_told_and_enter_goes_into_it(stage: Any) ->
     assert page.evaluate("document.activeElement.dataset.node") == "n5"
 
 
+@pytest.mark.full
 def test_what_happens_is_told_to_ears(stage: Any) -> None:
     stage.open()
     ready(stage.page)
@@ -716,6 +723,7 @@ def test_it_cleans_up_when_it_leaves_the_page(stage: Any) -> None:
     stage.page.keyboard.press("Space")
 
 
+@pytest.mark.full
 def test_a_broken_promise_is_told_though_something_else_was_just_said(stage: Any) -> None:
     stage.open()
     ready(stage.page)

@@ -142,6 +142,7 @@ def test_until_something_is_moved_there_is_no_answer(quiz: Quiz) -> None:
     expect(quiz.page.locator("select").first).to_be_hidden()
 
 
+@pytest.mark.full
 def test_the_order_as_it_stands_can_be_the_answer(quiz: Quiz) -> None:
     quiz.open()
     quiz.page.get_by_role("button", name="Keep this order").press("Enter")
@@ -183,6 +184,7 @@ def test_a_step_can_be_dragged_and_is_written_once_when_it_is_let_go(quiz: Quiz)
     assert len(quiz.page.evaluate("heard")) == 1
 
 
+@pytest.mark.full
 def test_an_answer_given_before_stands_in_its_order(quiz: Quiz) -> None:
     quiz.open(answer=["send", "append", "reply", "commit"])
     assert quiz.order == ["send", "append", "reply", "commit"]
@@ -200,6 +202,7 @@ def test_without_the_script_everything_gets_its_place_in_a_list(quiz: Quiz) -> N
     assert quiz.sent == placed("append", "send", "commit", "reply")
 
 
+@pytest.mark.full
 def test_places_written_by_somebody_else_are_followed(quiz: Quiz) -> None:
     """As when what was typed in another window, or before the connection broke, is put back."""
     quiz.open()
@@ -214,6 +217,7 @@ def test_places_written_by_somebody_else_are_followed(quiz: Quiz) -> None:
     assert quiz.page.evaluate("heard") == []
 
 
+@pytest.mark.full
 def test_an_answer_that_takes_the_place_of_another_can_be_moved_too(quiz: Quiz) -> None:
     """As when two windows saved different answers and the student takes the stored one."""
     quiz.open()
@@ -228,6 +232,7 @@ def test_an_answer_that_takes_the_place_of_another_can_be_moved_too(quiz: Quiz) 
     assert quiz.sent == placed("append", "send", "reply", "commit")
 
 
+@pytest.mark.full
 def test_on_a_small_screen_nothing_is_wider_than_the_page(quiz: Quiz) -> None:
     quiz.open(width=360, height=700)
     assert quiz.page.evaluate("document.documentElement.scrollWidth") == 360

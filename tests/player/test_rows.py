@@ -34,6 +34,7 @@ def test_the_rows_of_all_nodes_or_of_one_follow_the_playhead(stage: Any) -> None
     expect(panel.locator("table")).to_have_count(1)
 
 
+@pytest.mark.full
 def test_a_table_of_fields_can_have_a_row_for_each_node(stage: Any) -> None:
     a_run(stage, "gossip", "missed", 4)
     scrub(stage.page, 3)
@@ -42,6 +43,7 @@ def test_a_table_of_fields_can_have_a_row_for_each_node(stage: Any) -> None:
     expect(table.locator("tbody th + td")).to_have_text(["jackets: 0"] * 3 + ["jackets: 1"])
 
 
+@pytest.mark.full
 def test_a_table_of_fields_has_a_column_for_each_node_otherwise(stage: Any) -> None:
     a_run(stage, "raft", "steady", 2)
     tab(stage.page, "State")

@@ -79,6 +79,7 @@ def test_a_move_in_the_past_replaces_what_followed_until_the_reader_returns(read
     expect(reader.page.locator(".scrubber-moments")).to_contain_text("Break")
 
 
+@pytest.mark.full
 def test_a_setting_that_discards_the_readers_moves_says_so(engine_reader):
     engine_reader.open("raft", figure_of(find("raft").info(), "stale-log"))
     engine_reader.advance(7_000_000)
@@ -113,12 +114,14 @@ def test_the_past_fulfils_no_step_and_a_move_there_can_be_undone(engine_reader, 
     assert read_time(reader) == result_us
 
 
+@pytest.mark.full
 def test_a_challenge_shows_nothing_before_it_is_started(engine_reader):
     engine_reader.open("request-path", find_challenge_figure("request-path", "relieve"))
     press(engine_reader, "End")
     assert player(engine_reader.page, "[p.clock.t_us, p.session.run]") == [0, None]
 
 
+@pytest.mark.full
 def test_a_challenge_without_a_picture_answers_a_step(engine_reader):
     engine_reader.open("request-path", find_challenge_figure("request-path", "found-layer"))
     engine_reader.page.get_by_role("button", name="Previous moment").press("Enter")
@@ -134,6 +137,7 @@ def test_a_frame_does_not_undo_a_translation(reader):
     expect(pause).to_have_text("Play")
 
 
+@pytest.mark.full
 def test_node_names_are_kept_from_translation_also_after_an_update(stage):
     stage.lab = "resilience"
     caption = "<figcaption>A slow catalog fills the database.</figcaption>"

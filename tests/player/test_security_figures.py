@@ -200,6 +200,7 @@ def test_the_security_lesson_has_at_most_three_controls_in_a_figure_if_each_butt
         assert count <= 3, block.name
 
 
+@pytest.mark.full
 def test_the_role_figure_can_express_the_solution_of_its_challenge():
     lab = find("identity")
     figure = next(one for one in lab.figures if one.name == "role")

@@ -85,6 +85,7 @@ def test_a_guide_speaks_each_step_once_and_leads_to_its_button(engine_reader, ke
     ]
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(
     ("name", "targets"),
     [

@@ -64,6 +64,7 @@ def test_one_challenge_is_shown_at_a_time(stage: Any) -> None:
     expect(page.locator(".challenge:visible")).to_contain_text(second.brief)
 
 
+@pytest.mark.full
 def test_a_scenario_opens_its_panel(stage: Any) -> None:
     stage.lab = "streams"
     stage.open(scenario="tunnel")

@@ -1,26 +1,22 @@
-"""Guides with a goal can be finished with the keyboard alone. CI plays those of Essentials."""
+"""Guides with a goal can be finished with the keyboard alone. CI uses each kind of control."""
 
 import pytest
 
 from tests.lab_page import until
-from tests.player.figure_page import settle
+from tests.player.figure_page import figure_in, settle
 from tests.player.guide_steps import WITH_GOALS, play_guide
 from tests.player.readers import BrowserReader
-from tests.web.course.course_text import list_essential_parts
+from tests.tiers import covering
 
 pytestmark = pytest.mark.slow
 
 TABS_MAX = 60
 LABS = ("access", "autoscale", "capacity", "resilience", "pipeline", "streams", "tradeoffs")
+CASES = [case for case in WITH_GOALS if case.values[1].lab in LABS]
 
 
-def list_cases():
-    essential = list_essential_parts()
-    for case in WITH_GOALS:
-        guide, block = case.values
-        is_in_ci = guide in essential or case.id.startswith("home")
-        if block.lab in LABS:
-            yield pytest.param(guide, block, id=case.id, marks=() if is_in_ci else pytest.mark.full)
+def list_control_kinds(guide, block):
+    return {(one["kind"], bool(one["drawn"])) for one in figure_in(block)["controls"]}
 
 
 class KeyboardReader(BrowserReader):
@@ -67,6 +63,6 @@ class KeyboardReader(BrowserReader):
         settle(self.page)
 
 
-@pytest.mark.parametrize(("guide", "block"), list(list_cases()))
+@pytest.mark.parametrize(("guide", "block"), covering(CASES, list_control_kinds))
 def test_a_guide_is_finished_by_keyboard(stage, guide, block):
     play_guide(KeyboardReader(stage), guide, block)

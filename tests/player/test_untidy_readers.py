@@ -79,6 +79,7 @@ def test_comments_and_results_are_about_the_moment_that_is_shown(engine_reader):
     assert (read_phase(page), reader.read()["words"][:15]) == ("result", "You delivered 4")
 
 
+@pytest.mark.full
 def test_a_button_that_disappears_lends_its_focus_and_a_branch_keeps_the_try(engine_reader):
     reader, page = engine_reader, engine_reader.page
     solver, expire = open_solver(reader, "stampede"), page.locator("[data-target=expire]")
@@ -98,6 +99,7 @@ def test_a_button_that_disappears_lends_its_focus_and_a_branch_keeps_the_try(eng
     expect(empty_chart).to_have_count(0)
 
 
+@pytest.mark.full
 def test_a_leader_on_an_island_counts_the_logs_that_the_picture_shows(engine_reader):
     solver = open_solver(engine_reader, "raft-partition")
     show_everything(engine_reader.page)

@@ -28,7 +28,7 @@ WITH_STORY = list_standalone()
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seeds", [repeats(FEW, MANY)], ids=len)
-@pytest.mark.parametrize("slug", [*WITH_STORY, "free-play"])
+@pytest.mark.parametrize("slug", sample([*WITH_STORY, "free-play"], 3))
 def test_the_reference_design_meets_its_brief_under_every_seed(slug, seeds):
     brief, runs = briefs()[slug], {}
     verdict = judge(reference(slug), brief, seeds, explain=False, known=runs)

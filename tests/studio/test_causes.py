@@ -10,6 +10,7 @@ from labs.studio.library import briefs, reference
 from labs.studio.repairs import list_repairs
 from labs.studio.scenario_run import play
 from tests.studio_cases import drawing, lacking
+from tests.tiers import sample
 
 pytestmark = pytest.mark.slow
 
@@ -40,30 +41,30 @@ def test_the_same_design_with_a_short_timeout_gets_full_marks():
 
 @pytest.mark.parametrize(
     ("slug", "id", "values", "name", "words"),
-    [
-        ("shop", "shop", {"size": "small"}, "newsletter", "shop was overloaded"),
-        ("shop", "w3", {"timeout_ms": 20}, "backup", "timeout of 20 ms on the wire from shop"),
-        ("shop", "w1", {"under_way_max": 2}, "backup", "bulkhead of the wire from people"),
-        ("shop", "catalogue", {"ttl_s": 1}, "backup", "keeps an answer for only 1 s"),
-        ("shortener", "links", {"machines": 1}, "crash", "single point of failure"),
-        ("shortener", "w2", {"attempts": 1}, "crash", "has only one attempt"),
-        ("news", "limiter", {"per": "key"}, "flood", "let the flood through"),
-        ("news", "limiter", {"per": "gateway"}, "big-news", "refused real users"),
-        ("ticket-sale", "queue", {"at_once": 1}, "opening", "hands out only 1 at once"),
-        ("video", "converter", {"most": 1}, "premiere", "could not keep up with queue"),
-        ("sale-day", "shop", {"most": 3}, "sale", "shop was overloaded"),
-        ("sale-day", "w4", {"fallback": False}, "slow-tips", "and no fallback"),
-        ("bank", "ledger", {"replicas": 0}, "dead-zone", "single point of failure"),
-        ("bank", "ledger", {"failover": "timeout"}, "dead-zone", "replicates asynchronously"),
-        ("bank", "ledger", {"failover": "timeout"}, "cut-zone", "which is split brain"),
-        ("bank", "ledger", {"replicas": 1}, "cut-zone", "needs 2 of its 2 votes"),
-        ("bank", "people", {"idempotency_key": "none"}, "stall", "No idempotency key is set"),
-        ("bank", "w2", {"attempts": 1}, "cut-zone", "passed its health checks"),
-        pytest.param(
-            *("messenger", "dns", {"ttl_s": 60}, "dead-region", "time to live of 60 s"),
-            marks=pytest.mark.slow,
-        ),
-    ],
+    sample(
+        [
+            ("shop", "shop", {"size": "small"}, "newsletter", "shop was overloaded"),
+            ("shop", "w3", {"timeout_ms": 20}, "backup", "timeout of 20 ms on the wire from shop"),
+            ("shop", "w1", {"under_way_max": 2}, "backup", "bulkhead of the wire from people"),
+            ("shop", "catalogue", {"ttl_s": 1}, "backup", "keeps an answer for only 1 s"),
+            ("shortener", "links", {"machines": 1}, "crash", "single point of failure"),
+            ("shortener", "w2", {"attempts": 1}, "crash", "has only one attempt"),
+            ("news", "limiter", {"per": "key"}, "flood", "let the flood through"),
+            ("news", "limiter", {"per": "gateway"}, "big-news", "refused real users"),
+            ("ticket-sale", "queue", {"at_once": 1}, "opening", "hands out only 1 at once"),
+            ("video", "converter", {"most": 1}, "premiere", "could not keep up with queue"),
+            ("sale-day", "shop", {"most": 3}, "sale", "shop was overloaded"),
+            ("sale-day", "w4", {"fallback": False}, "slow-tips", "and no fallback"),
+            ("bank", "ledger", {"replicas": 0}, "dead-zone", "single point of failure"),
+            ("bank", "ledger", {"failover": "timeout"}, "dead-zone", "replicates asynchronously"),
+            ("bank", "ledger", {"failover": "timeout"}, "cut-zone", "which is split brain"),
+            ("bank", "ledger", {"replicas": 1}, "cut-zone", "needs 2 of its 2 votes"),
+            ("bank", "people", {"idempotency_key": "none"}, "stall", "No idempotency key is set"),
+            ("bank", "w2", {"attempts": 1}, "cut-zone", "passed its health checks"),
+            ("messenger", "dns", {"ttl_s": 60}, "dead-region", "time to live of 60 s"),
+        ],
+        2,
+    ),
 )
 def test_a_wrong_setting_is_named_and_its_remedy_saves_the_run(slug, id, values, name, words):
     design = lacking(slug, id, values)
@@ -79,13 +80,16 @@ def test_a_wrong_setting_is_named_and_its_remedy_saves_the_run(slug, id, values,
 
 @pytest.mark.parametrize(
     ("slug", "id", "name", "words"),
-    [
-        ("shop", "catalogue", "backup", "again and again"),
-        ("shortener", "balancer", "crash", "can reach only the first machine of links"),
-        ("news", "limiter", "flood", "no rate limiter protects it"),
-        ("ticket-sale", "queue", "slow-payment", "no queue stands between it and shop"),
-        ("video", "cdn", "slow-store", "files is far from Tokyo"),
-    ],
+    sample(
+        [
+            ("shop", "catalogue", "backup", "again and again"),
+            ("shortener", "balancer", "crash", "can reach only the first machine of links"),
+            ("news", "limiter", "flood", "no rate limiter protects it"),
+            ("ticket-sale", "queue", "slow-payment", "no queue stands between it and shop"),
+            ("video", "cdn", "slow-store", "files is far from Tokyo"),
+        ],
+        2,
+    ),
 )
 def test_a_missing_box_is_named(slug, id, name, words):
     assert words in judged(slug, lacking(slug, id, {}), name).cause

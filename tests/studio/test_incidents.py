@@ -24,7 +24,7 @@ def change(*settings):
     return Action(what="set", settings=settings)
 
 
-@pytest.mark.parametrize("slug", LIBRARY)
+@pytest.mark.parametrize("slug", sample(LIBRARY, 2))
 def test_a_variant_passes_its_check_and_its_fix_restores_the_service(slug):
     variant = files.pick_variant(LIBRARY[slug], 1)
     assert [name for name, holds in judge.check(variant).items() if not holds] == []
@@ -44,7 +44,7 @@ def test_other_variants_pass_too(slug, seed):
 
 
 @pytest.mark.parametrize("seed", sample([1, 2, 3, 4], 1))
-@pytest.mark.parametrize("slug", [slug for slug in LIBRARY if LIBRARY[slug].causes])
+@pytest.mark.parametrize("slug", sample(slug for slug in LIBRARY if LIBRARY[slug].causes))
 def test_only_one_offered_cause_and_one_offered_fix_end_the_outage(slug, seed):
     variant = files.pick_variant(LIBRARY[slug], seed)
     incident = variant.incident

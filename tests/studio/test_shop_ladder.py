@@ -57,7 +57,7 @@ def edit(design, id, **values):
     return changed(design, Change(boxes=(box,)))
 
 
-@pytest.mark.parametrize("number", NUMBERS)
+@pytest.mark.parametrize("number", sample(NUMBERS, 3))
 def test_both_designs_of_the_previous_chapter_fail_for_this_chapters_reason(number):
     brief, arriving = CHAPTERS[number], [make_start(CHAPTERS[number])]
     if number:

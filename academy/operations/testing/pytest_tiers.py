@@ -23,6 +23,7 @@ TIERS = {
     "slow": f"the rest of CI: {COMMAND} --slow",
     "full": f"every further case: {COMMAND} --full",
 }
+MAIN_LABS = {"raft", "sharding", "caching"}  # which CI keeps of a sweep over labs
 SOAK = f"more seeds and rounds: {COMMAND} --soak"
 QUICK = b"mark.quick"
 IN_ANY_TIER = pytest.StashKey[bool]()  # on a test that another plug-in wants to run

@@ -90,7 +90,7 @@ def test_the_console_the_faults_and_the_decoder_work_on_one_cluster():
     assert not played.cluster.goals["depose-a-leader"].met
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_etcd_refuses_what_is_for_operators_and_a_restarted_member_still_serves_stale_reads():
     refusals, secrets = {}, []

@@ -52,7 +52,7 @@ def violated(played):
     return [name for name, *_ in rows(played, "check")]
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_the_command_shows_lost_commits_with_their_evidence_and_exits_with_1(capsys):
     status = in_a_thread(command.main, ["postgresql", "--scenario", "lost-commits"], "real")
@@ -186,7 +186,7 @@ def loads(played, name):
     return [one["queries"][name] for one in notes(played, "page_loaded")]
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_buffers_tell_indexes_apart_and_a_page_cannot_be_cheated():
     lines = (

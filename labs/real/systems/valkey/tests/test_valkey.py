@@ -53,7 +53,7 @@ def messages(played):
     return {" ".join(body) for *_, body in rows(played, "message")}
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_the_command_shows_lost_writes_with_their_evidence_and_exits_with_1(capsys):
     status = in_a_thread(command.main, ["valkey-sentinel", "--scenario", "lost-writes"], "real")

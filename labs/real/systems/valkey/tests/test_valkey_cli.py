@@ -103,7 +103,7 @@ def test_the_documented_commands_work_within_the_rights_of_the_user():
     assert not any(played.cluster.system.password.encode() in one.events for one in played.chunks)
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.needs("bubblewrap")
 def test_a_file_of_commands_gives_one_object_for_each_line(tmp_path, capsys):
     lines = ["SET a 1", "", json.dumps("GET a\nGET b"), "GTE a", "GET " + "x" * 3000]
