@@ -216,6 +216,7 @@ def run_tiers(tmp_path, checkout):
 
 def test_a_test_is_in_ci_unless_it_asks_for_another_tier(run_tiers):
     assert run_tiers("slow")[0] == ["unmarked", "slow", "sample"]
+    assert run_tiers(FLAGS["--ci"][0])[0] == ["unmarked", "quick", "slow", "sample"]
     assert len(run_tiers(FLAGS["--full"][0])[0]) == 7
 
 

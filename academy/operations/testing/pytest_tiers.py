@@ -14,6 +14,7 @@ import pytest
 VARIABLE = "ACADEMY_TEST_TIERS"  # tests read it while they are imported
 FLAGS = {
     "--slow": ("slow", "run the rest of CI's tests instead of the quick ones"),
+    "--ci": ("quick slow", "run the quick and the slow tests together, as CI does"),
     "--full": ("quick slow full", "run every distinct case once"),
     "--soak": ("quick slow full soak", "run everything, with many more seeds and rounds"),
 }
