@@ -67,7 +67,7 @@ def test_a_lab_selects_its_own_tests_and_its_cases_of_the_shared_ones():
     assert not any(file.startswith(("labs/catalog/raft", "tests/browser")) for file in tests)
 
 
-def test_only_a_changed_lab_or_lesson_brings_its_cases_of_the_full_tier():
+def test_only_changed_content_brings_its_cases_of_the_full_tier():
     def list_cases(file):
         return changed.list_full_cases(areas.find_reasons(file))
 

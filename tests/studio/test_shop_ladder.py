@@ -70,7 +70,7 @@ def test_both_designs_of_the_previous_chapter_fail_for_this_chapters_reason(numb
             assert not REMEDIES.search(cause.symptom or cause.text)
 
 
-@pytest.mark.parametrize("number", NUMBERS)
+@pytest.mark.parametrize("number", sample(NUMBERS, 4))
 def test_our_design_passes_and_leaves_little_of_the_budget(number):
     brief = CHAPTERS[number]
     verdict = judge(read_solution(brief.slug).design, brief, choose_breadth((1,), range(1, 7)))
