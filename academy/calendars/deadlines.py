@@ -1,9 +1,9 @@
-"""A student's deadlines as single moments, which is how a calendar shows them."""
+"""A student's deadlines and the sittings of their exams, as a calendar shows them."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
-from datetime import datetime
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
 
 from django.urls import reverse
 
@@ -11,11 +11,14 @@ from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
 from academy.learning.agendas import Agenda, Assignment
 
+SITTING_MAX = timedelta(days=1)  # a longer exam would lie across the calendar like a holiday
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Event:
     key: str  # stays the same when the date moves, so that a calendar moves its entry
     at: datetime
+    ends_at: datetime | None = None  # only of a sitting
     title: str
     school_class: SchoolClass
     path: str
@@ -66,15 +69,27 @@ def make_events(agenda: Agenda) -> Iterator[Event]:
         )
 
 
-def make_own_events(own: Assignment, home: str) -> Iterator[Event]:
-    """A quiz that takes late work has two: when it is due, and when it closes."""
+def make_own_events(own: Assignment, home: str) -> Iterable[Event]:
+    """When the work is due, when it closes if that is later, and when an exam opens.
+
+    A sitting is one event from the opening to the deadline. It has the deadline's key, so that a
+    calendar changes its entry when an exam becomes a sitting or stops being one.
+    """
     entry = own.entry
-    for at, what in {entry.closes_at: "Closes", entry.due_at: "Due"}.items():
-        if at is not None:
-            yield Event(
-                key=f"{entry.uid}-{what.lower()}",
-                at=at,
-                title=f"{what}: {entry.label if entry.kind != 'quiz' else entry.title}",
-                school_class=own.agenda.school_class,
-                path=entry.url or home,
-            )
+    name = entry.title if entry.kind == "quiz" else entry.label
+    opens_at = entry.opens_at if entry.is_exam else None
+    moments = {opens_at: "Opens", entry.closes_at: "Closes", entry.due_at: "Due"}
+    events = {
+        at: Event(
+            key=f"{entry.uid}-{what.lower()}",
+            at=at,
+            title=f"{what}: {name}",
+            school_class=own.agenda.school_class,
+            path=entry.url or home,
+        )
+        for at, what in moments.items()
+        if at is not None
+    }
+    if opens_at and (end := own.deadline) and opens_at < end <= opens_at + SITTING_MAX:
+        events[opens_at] = replace(events.pop(end), at=opens_at, ends_at=end, title=f"Exam: {name}")
+    return events.values()

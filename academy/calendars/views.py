@@ -46,9 +46,10 @@ def calendar(request: HttpRequest) -> HttpResponse:
     own, now = Feed.objects.filter(user=user).first(), clock.now()
     address = request.build_absolute_uri(reverse("calendars:feed", args=[own.token])) if own else ""
     agendas = list_agendas(find_path(request))
+    events = deadlines.list_events(agendas)
     page = {
         "overdue": [agenda for agenda in agendas if agenda.overdue],
-        "deadlines": [one for one in deadlines.list_events(agendas) if one.at > now],
+        "deadlines": [one for one in events if (one.ends_at or one.at) > now],
         "address": address,
         "webcal": f"webcal:{address.partition(':')[2]}",
     }
@@ -72,10 +73,12 @@ def feed(request: HttpRequest, token: str) -> HttpResponse:
         event.add("uid", f"{deadline.key}@{host}")
         event.add("dtstamp", clock.now())
         event.add("dtstart", deadline.at.astimezone(UTC))
+        if deadline.ends_at:
+            event.add("dtend", deadline.ends_at.astimezone(UTC))
         event.add("summary", f"{deadline.title} ({deadline.school_class})")
         event.add("description", "\n".join([*deadline.list_parts(), address]))
         event.add("url", address)
-        event.add("transp", "TRANSPARENT")
+        event.add("transp", "OPAQUE" if deadline.ends_at else "TRANSPARENT")
         result.add_component(event)
     if not result.subcomponents:  # RFC 5545, 3.6 asks for one, and no calendar shows a time zone
         result.add_component(icalendar.Timezone.from_ical(UTC_ZONE))

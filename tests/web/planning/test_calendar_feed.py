@@ -1,20 +1,22 @@
 """The feed of a student's deadlines."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 
 import icalendar
 import pytest
 from django.test import Client
+from django.utils import timezone
 
 from academy.audit.models import Entry
 from academy.classes import members
 from academy.planning.models import Plan
 from academy.quiz_management import scheduling
-from academy.quizzes.models import PolicyOverride
+from academy.quizzes.models import PolicyOverride, QuizSchedule
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import VOTES, quiz_of
+from tests.rule_cases import set_exam
 
 pytestmark = pytest.mark.django_db
 
@@ -61,6 +63,33 @@ def test_each_student_gets_their_own_deadlines(alice, bob, person, taught, as_us
     assert events(address_of(as_user(person("charlie")))) == {}
     members.archive(school)
     assert events(hers) == {}
+
+
+@pytest.mark.parametrize("has_plan", [False, True])
+def test_a_sitting_lasts_from_its_opening_to_the_students_own_end(
+    alice, bob, taught, as_user, lesson_source, has_plan
+):
+    def list_spans(address):
+        found = icalendar.Calendar.from_ical(Client().get(address).content).walk("VEVENT")
+        return {one.uid.removesuffix("@testserver"): (one.start, one.end) for one in found}
+
+    revisions.take_file(lesson_source(extra=quiz_of(VOTES)))
+    school, minute = taught(alice, bob, time_zone="UTC"), timedelta(minutes=1)
+    start = timezone.now().replace(microsecond=0) - minute
+    end = start + 105 * minute
+    if has_plan:
+        Plan.objects.create(school_class=school, first_day=start.date()).weeks.create(position=0)
+    exam = set_exam(school, opens_at=start, due_at=end, closes_at=end, time_limit_s=3600)
+    hers, his = address_of(as_user(alice)), address_of(as_user(bob))
+    PolicyOverride.objects.create(schedule=exam, user=bob, time_limit_s=5400, reason="Ill")
+    due = f"quiz-{exam.pk}-due"  # as subscribed calendars know it
+    assert list_spans(hers) == {due: (start, end)}
+    assert list_spans(his) == {due: (start, end + 30 * minute)}
+    page = as_user(alice).get("/calendar/").text  # while it runs
+    assert "Exam: Midterm" in page and f"{start:%H:%M} " in page and f"{end:%H:%M} " in page
+    early = start - timedelta(days=7)
+    QuizSchedule.objects.update(opens_at=early)
+    assert list_spans(hers) == {f"quiz-{exam.pk}-opens": (early, early), due: (end, end)}
 
 
 @pytest.mark.quick
