@@ -70,6 +70,11 @@ class Offer:
         return self.rules.opens_at is None or self.rules.opens_at <= self.at
 
     @property
+    def instructions(self) -> str:
+        """They may give the topics away, so they wait until this student can begin, or has."""
+        return self.schedule.instructions if self.has_opened or self.past else ""
+
+    @property
     def shortened_s(self) -> int | None:
         """The time that the student really has, if that is less than the limit. It is what remains
         of an attempt in progress, or until the closing.
