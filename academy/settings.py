@@ -415,6 +415,7 @@ ALLAUTH_TRUSTED_PROXY_COUNT = env.int("TRUSTED_PROXY_COUNT", 0)
 LABS_ENSURE_USER = "academy.accounts.guests.ensure_user"
 LABS_MAY_WATCH = "academy.lectures.presenting.may_watch"  # nor classes
 LABS_WHY_NO_SHARING = "academy.studio.briefs.why_no_sharing"  # nor quizzes and the studio
+LABS_MATCH_GRADED_RUNS = "academy.quizzes.attempts.graded_runs.match_graded_runs"
 LABS_MUST_YIELD = "academy.web.rush.must_yield"
 LABS_EXPLAIN_FULL_DISK = "academy.site.full_disk.explain_full_disk"
 CLASSES_REPORT_GRADES = "academy.gradebook.grade_changes.review"

@@ -4,7 +4,10 @@ last look; this is about their logs.
 
 from datetime import timedelta
 
+from django.conf import settings
+from django.db.models import QuerySet
 from django.utils import timezone
+from django.utils.module_loading import import_string
 
 from labs.models import Poster, Run
 
@@ -13,13 +16,18 @@ POSTERS_MAX = 2000  # about 25 KB each; the shipped course has about 220
 BATCH = 200  # at a time, so that no transaction is long
 
 
+def select_disposable() -> QuerySet[Run]:
+    """The runs that the site may delete by itself, because no mark rests on them."""
+    return Run.objects.exclude(import_string(settings.LABS_MATCH_GRADED_RUNS)())
+
+
 def expire_runs(days: int = IDLE_DAYS) -> int:
     """Delete runs without a name that were not played for `days` days; a name says that somebody
     wants to keep it. Returns how many.
 
     A shared copy is kept with its name, or while its link is followed.
     """
-    idle = Run.objects.filter(name="", used_at__lt=timezone.now() - timedelta(days=days))
+    idle = select_disposable().filter(name="", used_at__lt=timezone.now() - timedelta(days=days))
     expired = 0
     while ids := list(idle.values_list("pk", flat=True)[:BATCH]):
         Run.objects.filter(pk__in=ids).delete()

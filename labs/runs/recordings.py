@@ -24,6 +24,7 @@ from labs.engine.chunks import Chunk
 from labs.engine.definition import ENGINE_VERSION, Lab
 from labs.engine.events import AnyEvent, GoalEvent
 from labs.models import RecordedChunk, Recording, Run
+from labs.runs.expiry import select_disposable
 
 SIZE_BYTES_MAX = 16 * 2**20  # before compression: a player holds all of a recording
 RECORDINGS_MAX = 100  # of one user; a new one takes the place of the oldest without a name
@@ -79,8 +80,10 @@ def begin(run: Run, waiting_s: int) -> None:
 
 
 def make_room(owner_id: int) -> None:
-    """Deletes recordings until one more fits. The workers that hold jails may not do this."""
-    own = Run.objects.filter(owner=owner_id, recording__isnull=False)
+    """Deletes recordings until one more fits, and does not count those of graded work. The workers
+    that hold jails may not do this.
+    """
+    own = select_disposable().filter(owner=owner_id, recording__isnull=False)
     surplus = own.alias(unnamed=Q(name="")).order_by("unnamed", "-created_at")[RECORDINGS_MAX - 1 :]
     Run.objects.filter(pk__in=surplus.values("pk")).delete()
 
