@@ -91,19 +91,17 @@ def test_what_was_answered_before_the_script_came_is_kept(alice, live_site):
 
 
 @pytest.mark.full
-def test_what_was_never_confirmed_is_offered_and_not_sent(alice, live_site):
+def test_another_tab_offers_what_was_never_confirmed_and_does_not_send_it(alice, live_site):
     begin(alice, live_site)
-    url = alice.url
     cut_off(alice)
     alice.locator("#q4").get_by_role("textbox").fill("majority")
     expect(alice.locator("[data-said]")).to_contain_text("This browser keeps")
-    alice.on("dialog", lambda dialog: dialog.accept())
-    alice.goto("about:blank")
-    alice.goto(url)
-    expect(alice.locator("#q4")).to_contain_text("has not confirmed")
+    other = alice.context.new_page()
+    other.goto(alice.url)
+    expect(other.locator("#q4")).to_contain_text("has not confirmed")
     assert Attempt.objects.get().items.get(slot=4).draft is None
-    alice.get_by_role("button", name="Use this answer").click()
-    saved(alice)
+    other.get_by_role("button", name="Use this answer").click()
+    saved(other)
     assert Attempt.objects.get().items.get(slot=4).draft == "majority"
 
 

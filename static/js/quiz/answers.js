@@ -12,6 +12,7 @@ import { needsLogin } from "../login.js";
 import { describeOutage } from "../outage.js";
 import { resendUntilReply } from "../resend.js";
 import { Question } from "./question.js";
+import { Tab } from "./tab.js";
 
 /** @import { Stored } from "./question.js" */
 
@@ -46,6 +47,8 @@ export class Answers extends Autosave {
     super({ ...TIMING, signal: undefined });
     this.form = form;
     this.checkSession = checkSession;
+    this.tab = new Tab(form.dataset.user, form.dataset.attempt);
+    this.unconfirmed.ids = this.tab.follows;
     // Whoever answers before this script has come has changed the page already.
     const served = /** @type {HTMLFormElement} */ (form.cloneNode(true));
     served.reset();
@@ -57,9 +60,19 @@ export class Answers extends Autosave {
   }
 
   start() {
+    this.remember(); // so that a page is fetched again only once
     this.showCount();
     for (const question of this.questions) question.offer();
     for (const question of this.questions) question.changed();
+    if (this.tab.isAheadOf(this.revs)) this.open(location.href);
+  }
+
+  get revs() {
+    return Object.fromEntries(this.questions.map(({ slot, rev }) => [slot, rev.value]));
+  }
+
+  remember() {
+    this.tab.remember(this.unconfirmed.ids, this.revs);
   }
 
   get pending() {
@@ -124,6 +137,7 @@ export class Answers extends Autosave {
     const body = new URLSearchParams([...fields.values()].join("&"));
     for (const { rev } of questions) body.set(rev.name, rev.value);
     for (const [name, value] of Object.entries(this.unconfirmed.add(event))) body.set(name, value);
+    this.remember();
     return { event, fields, body };
   }
 

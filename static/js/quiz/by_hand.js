@@ -3,11 +3,18 @@
 
 const uploads = new Set();
 
+function countWords(essay) {
+  const count = essay.parentNode.querySelector("[data-words]");
+  count.textContent = essay.value.split(/\s+/).filter(Boolean).length;
+}
+
+const countAll = () => document.querySelectorAll("[data-essay]").forEach(countWords);
+
 document.addEventListener("input", ({ target }) => {
-  if (!target.matches("[data-essay]")) return;
-  const count = target.parentNode.querySelector("[data-words]");
-  count.textContent = target.value.split(/\s+/).filter(Boolean).length;
+  if (target.matches("[data-essay]")) countWords(target);
 });
+document.addEventListener("quiz:filled", countAll);
+countAll(); // attempt.js may have filled one in already
 
 function say(box, words) {
   box.closest(".question").querySelector("[data-question-said]").textContent = words;

@@ -3,12 +3,11 @@
 // told about that.
 //
 // A copy of the answer stays in this browser until the site has confirmed that very answer. A copy
-// that is found on loading is offered to the student. It is used automatically only when this tab
-// comes back from the login, and no other page has saved an answer meanwhile.
+// that is found on loading is offered to the student. It is used automatically only in the tab in
+// which it was typed, as after a reload or a login, and if no other page has saved an answer since.
 
 import { isForInputMethod, setText } from "../../player/dom.js";
 import { LocalCopy } from "../local_copy.js";
-import { isBackFromLogin } from "../login.js";
 import { describeOutage } from "../outage.js";
 
 /** @import { Answers } from "./answers.js" */
@@ -101,7 +100,9 @@ export class Question {
 
   keepCopy() {
     this.reading.toggleAttribute("data-outdated", this.dirty);
-    if (this.dirty) this.unsaved.keep({ fields: this.seen, rev: this.rev.value, at: Date.now() });
+    const tab = this.answers.tab.id;
+    if (this.dirty)
+      this.unsaved.keep({ fields: this.seen, rev: this.rev.value, tab, at: Date.now() });
     else this.unsaved.forget(this.saved);
   }
 
@@ -123,6 +124,7 @@ export class Question {
   /** @param {Stored} stored */
   showStored({ rev, answered = false, unreadable = false, heard = "" }) {
     this.rev.value = rev;
+    this.answers.remember();
     this.article.toggleAttribute("data-answered", answered);
     this.reading.classList.toggle("unread", unreadable);
     setText(this.reading, heard);
@@ -196,13 +198,19 @@ export class Question {
   offer() {
     const held = this.unsaved.read();
     if (!held) return;
-    if (held.fields === this.saved) return this.unsaved.forget();
+    const { tab } = this.answers;
+    const canResume = tab.canResume(held, { rev: this.rev.value, event: this.rev.dataset.event });
+    if (held.fields === this.saved) {
+      if (!canResume || !tab.follows.length) return this.unsaved.forget();
+      this.saved = null; // a save of something else may still be on its way
+      return this.answers.changed();
+    }
     const take = () => {
       fill(this.answer, new URLSearchParams(held.fields));
       this.say("");
       this.changed();
     };
-    if (isBackFromLogin && held.rev === this.rev.value) return take();
+    if (canResume && this.fields() === this.saved) return take(); // unless it was edited already
     const when = new Date(held.at).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" });
     const use = button("Use this answer", take);
     const drop = button("Discard it", () => {
