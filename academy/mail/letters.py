@@ -21,6 +21,7 @@ from academy.classes.models import Invitation, Membership, SchoolClass
 from academy.mail.models import Announcement, Message
 from academy.quiz_management import releases
 from academy.quizzes.models import Receipt
+from academy.quizzes.pages import kept_answers
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -114,6 +115,7 @@ def receipt(message: Message) -> Letter | None:
         details={
             "receipt": found,
             "attempt": attempt,
+            "kept": kept_answers.find(attempt),
             "at": local_time(attempt.submitted_at, attempt.school_class),
         },
         is_optional=True,

@@ -3,6 +3,7 @@ give time back and accept or decline answers.
 """
 
 import time
+from collections import defaultdict
 from collections.abc import Callable, Collection, Sequence
 from datetime import datetime, timedelta
 
@@ -17,13 +18,14 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from academy.classes.gates import require_instructor_of_open_class, require_staff
+from academy.classes.models import Membership
 from academy.formats.plurals import counted
 from academy.gradebook import standings
 from academy.quiz_management import late_effects, lost_time, slow_periods
 from academy.quiz_management.fields import ReasonField, WholeField
 from academy.quiz_management.forms import ReasonForm
 from academy.quiz_management.views import schedule_of
-from academy.quizzes.marking import late_answers
+from academy.quizzes.marking import displaced_answers, late_answers
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
@@ -89,6 +91,7 @@ def render_page(
             )
             for effect in late_effects.list_effects(schedule, late)
         ],
+        "displaced": list_displaced(schedule),
         "seen_at": seen_at.isoformat(),
         "form": AcceptForm(initial={"reason": USUAL_REASON}),
         "time_form": GiveBackForm(),
@@ -97,6 +100,15 @@ def render_page(
     return render(
         request, "quizzes/staff/late.html", page | refused, status=422 if refused else 200
     )
+
+
+def list_displaced(schedule: QuizSchedule) -> list[tuple[Membership, list[int]]]:
+    """The students whose answers from another device wait in Live, with those questions."""
+    slots = defaultdict(list)
+    for answer in displaced_answers.find_waiting(schedule):
+        slots[answer.event.item.attempt.user_id].append(answer.item.slot)
+    students = schedule.school_class.memberships.filter(user__in=slots).select_related("user")
+    return [(student, slots[student.user_id]) for student in students]
 
 
 @login_required

@@ -3,6 +3,7 @@
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
+from functools import cached_property
 from typing import Any
 
 from django.db import transaction
@@ -17,16 +18,28 @@ from academy.quizzes.models import (
     RoomEvent,
     State,
 )
+from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 
 REASON = "Answers from another device were accepted."
 CHANGED = "These answers have changed in the meantime. Look at them again."
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Displaced:
     event: ResponseEvent
     item: AttemptItem  # whose answer it would replace
+    schedule: QuizSchedule
+
+    @cached_property
+    def after_marking(self) -> bool:
+        """Whether the student may have seen a result before sending it."""
+        rules = policy.for_user(self.schedule, self.event.item.attempt.user_id)
+        return late_answers.could_see_result(self.event, rules)
+
+    @property
+    def is_suggested(self) -> bool:
+        return self.item.draft is None and not self.after_marking
 
 
 def find(schedule: QuizSchedule, attempts: Collection[Attempt]) -> list[Displaced]:
@@ -39,10 +52,11 @@ def find(schedule: QuizSchedule, attempts: Collection[Attempt]) -> list[Displace
         late_answers.is_undecided(ResponseEvent.Kind.ASIDE, RoomEvent.Kind.REVIEWED),
         item__attempt__in=papers,
     ).select_related("item__attempt")
+    events = events.annotate(is_marked=late_answers.was_marked())
     last = {(event.item.attempt.seed, event.item.slot): event for event in events.order_by("pk")}
     items = AttemptItem.objects.filter(attempt__in=seeds, slot__in={slot for _, slot in last})
     return [
-        Displaced(event, item)
+        Displaced(event, item, schedule)
         for item in items
         if (event := last.get((seeds[item.attempt_id], item.slot)))
         and (event.answer, event.typed) != (item.draft, item.typed)

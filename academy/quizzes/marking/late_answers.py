@@ -86,6 +86,18 @@ def is_undecided(kind: str, decision: str) -> Q:
     return Q(~Exists(decisions), kind=kind)
 
 
+def was_marked() -> Exists:
+    """Whether an answer's attempt had a mark when it arrived."""
+    marks = GradeEvent.objects.filter(item__attempt=OuterRef("item__attempt"))
+    return Exists(marks.filter(created_at__lt=OuterRef("received_at")))
+
+
+def could_see_result(event: Any, rules: Policy) -> bool:
+    """Whether its student could when the answer arrived. It needs `was_marked` as `is_marked`."""
+    parts = ("total", "feedback", "key")
+    return event.is_marked and any(rules.shows(part, event.received_at) for part in parts)
+
+
 def is_declined(attempt: Attempt) -> bool:
     """Whether none of its late answers waits for a decision."""
     waits = is_undecided(Kind.LATE, RoomEvent.Kind.DECLINED)
@@ -102,13 +114,10 @@ def find(
     """Finds the late answers that were stored by `seen_at`. An attempt's declined answers are
     offered only if none of its others wait. The least late attempt comes first.
     """
-    marked = GradeEvent.objects.filter(
-        item__attempt=OuterRef("item__attempt"), created_at__lt=OuterRef("received_at")
-    )
     events = (
         select_events(schedule)
         .filter(received_at__lte=seen_at - F("waited"))
-        .annotate(is_marked=Exists(marked), waits=is_undecided(Kind.LATE, RoomEvent.Kind.DECLINED))
+        .annotate(is_marked=was_marked(), waits=is_undecided(Kind.LATE, RoomEvent.Kind.DECLINED))
         .select_related("item__attempt__user", "item__question_version__question")
         .order_by("received_at")
     )
@@ -133,11 +142,7 @@ def describe_attempt(attempt: Attempt, events: list[Any], rules: Policy) -> Late
     return LateAttempt(
         attempt=attempt,
         answers=waiting or events,
-        after_marking=any(
-            event.is_marked and rules.shows(what, event.received_at)
-            for event in waiting or events
-            for what in ("total", "feedback", "key")
-        ),
+        after_marking=any(could_see_result(event, rules) for event in waiting or events),
         is_declined=not waiting,
     )
 

@@ -25,7 +25,7 @@ from academy.quizzes.attempts.lifecycle import Sent
 from academy.quizzes.attempts.refusals import Conflict
 from academy.quizzes.marking import late_answers
 from academy.quizzes.models import Attempt, AttemptItem, Outage, State
-from academy.quizzes.pages import door, feedback, lost_session, presentation
+from academy.quizzes.pages import door, feedback, kept_answers, lost_session, presentation
 from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.earliest_end import EARLIEST_END
 from academy.site.refusals import Refused
@@ -160,6 +160,7 @@ def describe_ending(found: Attempt) -> dict[str, Any]:
         "receipt": receipt,
         "late": (late := find_late_slots(found) if found.has_timed_out else []),
         "is_late_declined": bool(late) and late_answers.is_declined(found),
+        "kept": kept_answers.find(found),
         "may_get_time": may_get_time_back(found),
         "answered": sum(line["answered"] for line in receipt.lines) if receipt else 0,
     }
