@@ -95,7 +95,24 @@ def share(tell: Callable[[Setting], None]):
     followers.remove(tell)
 
 
-def set_in_database(url: str, setting: Setting) -> None:
-    """On a connection of its own, because the test's may be broken, or have its queries counted."""
-    with psycopg.connect(url) as database:
-        database.execute("SELECT set_clock(%s, %s)", astuple(setting))
+class DatabaseClock:
+    """It has a connection of its own, because the test's may be broken, or have its queries
+    counted. That stays open while the test travels, since connecting takes longest.
+    """
+
+    def __init__(self, url: str) -> None:
+        self.url = url
+        self.connection: psycopg.Connection | None = None
+
+    def set(self, setting: Setting) -> None:
+        try:
+            self.send(setting)
+        except psycopg.OperationalError:  # the test has cut all connections
+            self.send(setting)
+        if setting == USUAL:
+            self.connection.close()
+
+    def send(self, setting: Setting) -> None:
+        if self.connection is None or self.connection.closed:
+            self.connection = psycopg.connect(self.url, autocommit=True)
+        self.connection.execute("SELECT set_clock(%s, %s)", astuple(setting))

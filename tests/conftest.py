@@ -156,7 +156,7 @@ def django_db_setup(django_db_setup, django_db_blocker, pytestconfig):
         restore = as_it_is()
     with (
         pytest.MonkeyPatch.context() as patch,
-        clock.share(partial(clock.set_in_database, pytestconfig.stash[DATABASE])),
+        clock.share(clock.DatabaseClock(pytestconfig.stash[DATABASE]).set),
     ):
         patch.setattr(TransactionTestCase, "_fixture_teardown", staticmethod(restore))
         yield
@@ -225,6 +225,9 @@ def workers_of_the_run(django_db_setup, worker_orders, tmp_path_factory, pytestc
         run_worker(others, environment, logs / "tests.log") as ask_site,
         run_worker(WITH_JAILS, restricted, logs / "jails.log") as ask_jails,
     ):
+        # Both have been started, so they load side by side.
+        for ask_one in (ask_site, ask_jails):
+            wait_for("the worker", partial(ask_one, "ping"), 90)
 
         def ask(question):
             answers = ask_site(question), ask_jails(question)
@@ -281,7 +284,6 @@ def run_worker(queues, environment, log):
         keeper = threading.Thread(target=keep_running, name="keeper", daemon=True)
         keeper.start()
         try:
-            wait_for("the worker", lambda: app.control.ping(destination=[name], timeout=1), 90)
             yield ask
         except AssertionError as error:
             raise AssertionError(f"{error}; its log says:\n  {last_lines(log, 20)}") from None
