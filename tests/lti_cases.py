@@ -2,18 +2,14 @@
 
 import html
 import re
-from datetime import timedelta
 from decimal import Decimal
 from urllib.parse import parse_qsl, urlsplit
 
 import pytest
-from django.db.models import F
 from django.test import Client
-from django.utils import timezone
 
 from academy.accounts.models import User
 from academy.gradebook import cell_values
-from academy.jobs.models import Job
 from academy.lti import rosters
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
@@ -25,17 +21,6 @@ SITE = "http://testserver"
 OWN = {"Origin": SITE}
 only_moodle = pytest.mark.parametrize("profile", [Moodle])
 only_canvas = pytest.mark.parametrize("profile", [Canvas])
-
-
-class Clock:
-    """The time of the site and of the LMS, which stands still until a test lets it pass."""
-
-    def __init__(self):
-        self.at = timezone.now().replace(microsecond=0)
-
-    def advance(self, seconds):
-        self.at += timedelta(seconds=seconds)
-        Job.objects.update(due_at=F("due_at") - timedelta(seconds=seconds))  # PostgreSQL's clock
 
 
 def begun(client, lms, subject="u-jane", link="Lab"):

@@ -3,6 +3,7 @@
 import datetime
 
 import pytest
+from django.db import transaction
 from django.db.models import F
 
 from academy.quizzes.attempts import deadlines
@@ -15,6 +16,7 @@ def page(new_context):
     return new_context().new_page()
 
 
+@transaction.atomic  # or a worker could see the new start with the old deadline
 def let_pass(schedule, seconds):
     Attempt.objects.update(started_at=F("started_at") - datetime.timedelta(seconds=seconds))
     deadlines.redate(schedule)

@@ -16,7 +16,11 @@ from lessons.publishing import revisions
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES, quiz_of
 
-pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
+pytestmark = [
+    pytest.mark.full,
+    pytest.mark.django_db(transaction=True),
+    pytest.mark.clock("2027-01-04"),
+]
 LESSON = '---\nid: "9.1"\ntitle: Votes\nlead: Who?\nminutes: 5\n---\n# Votes\n\n## One\n\nText.\n\n'
 ROSTER = """Username,ID number,First name,Last name,Email,Group
 zoe,0012345,Zoë,Adler,zoe@example.org,Monday

@@ -13,7 +13,7 @@ from academy.planning import terms
 from academy.planning.models import Item
 from lessons.publishing import revisions
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.clock("2027-01-04")]
 LESSON = '---\nid: "9.1"\ntitle: Clocks\n---\n# Clocks\n\n## Drift {#drift}\n\nText.\n'
 
 

@@ -7,7 +7,6 @@ import datetime
 import json
 import os
 import re
-import signal
 import socket
 import struct
 import subprocess
@@ -40,6 +39,7 @@ from academy.quizzes.schedules import policy
 from academy.runtime.paths import ROOT
 from tests.job_cases import skip_pauses, work_off
 from tests.races.rounds import HALF, LEADER, RIGHT, STUCK_S, Queue, audit, sent, waiting_for_a_lock
+from tests.worker_pool import kill, kill_pool, list_pool
 
 pytestmark = pytest.mark.slow
 
@@ -64,26 +64,6 @@ def database():
 def grading(course, worker):
     """The course with a real worker."""
     return course
-
-
-def kill(process):
-    with contextlib.suppress(psutil.NoSuchProcess):
-        process.send_signal(signal.SIGKILL)
-
-
-def pool():
-    """The processes of the real worker that do the work."""
-    parents = [
-        p
-        for p in psutil.process_iter(["cmdline"])
-        if f"tests-{os.getpid()}@here" in (p.info["cmdline"] or [])
-    ]
-    return [
-        child
-        for parent in parents
-        for child in parent.children()
-        if child.status() != psutil.STATUS_ZOMBIE
-    ]
 
 
 def state_of(attempt):
@@ -120,13 +100,12 @@ def test_a_worker_killed_in_the_middle_of_grading(grading, eventually, hold, mon
     with monkeypatch.context() as patch:
         patch.setattr(job_broker, "wake", lambda queue: None)
         attempt = enqueued(made)
-    eventually("a pool of workers", lambda: len(pool()) == 2, ANSWER_S)
+    eventually("a pool of workers", lambda: len(list_pool()) == 2, ANSWER_S)
     with transaction.atomic():
         hold(attempt)
         wake_workers()
         eventually("a worker in the middle", waiting_for_a_lock, ANSWER_S)
-        for child in pool():
-            kill(child)
+        kill_pool()
         assert Job.objects.get().tries == 1 and state_of(attempt) == "submitted"
         assert not GradebookEvent.objects.filter(user=attempt.user).exists()
     eventually("the end of the job", lambda: wake_workers() or not Job.objects.exists(), ANSWER_S)

@@ -3,8 +3,8 @@ lost.
 """
 
 import json
-import time
 import uuid
+from datetime import timedelta
 
 import pytest
 from django.test import Client
@@ -14,6 +14,7 @@ from labs import runs
 from labs.live import stream
 from labs.replay import sweeps
 from labs.runs import copies
+from tests.clock import travel
 
 pytestmark = pytest.mark.django_db
 SECOND = 1_000_000
@@ -110,11 +111,10 @@ def test_work_is_done_in_short_steps(alice, run, monkeypatch):
     assert sweeps.look(alice, id)["findings"] == []
 
 
-def test_a_sweep_whose_worker_was_lost_is_given_out_again(alice, run, monkeypatch):
+def test_a_sweep_whose_worker_was_lost_is_given_out_again(alice, run):
     id = sweeps.begin(alice, run, count=2, until_us=2 * SECOND)
     assert not sweeps.look(alice, id)["stalled"]
-    now = time.time
-    monkeypatch.setattr(sweeps.time, "time", lambda: now() + sweeps.STALLED_SECONDS + 1)
+    travel(timedelta(seconds=sweeps.STALLED_SECONDS + 1))
     assert sweeps.look(alice, id)["stalled"]
     finish(id)
     assert not sweeps.look(alice, id)["stalled"]

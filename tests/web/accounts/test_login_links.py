@@ -3,13 +3,13 @@ from io import StringIO
 
 import pytest
 from django.contrib.auth.models import Permission
-from django.contrib.auth.tokens import PasswordResetTokenGenerator
 from django.core.management import CommandError, call_command
 from django.test import Client
 
 from academy.accounts import one_time_links, roles
 from academy.accounts.models import User
 from tests import login_cases as cases
+from tests.clock import travel
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 NEW = {"new_password1": "a-new-horse-99", "new_password2": "a-new-horse-99"}
@@ -19,11 +19,6 @@ def first_login_link():
     out = StringIO()
     call_command("login_link", "--first-instructor", stdout=out)
     return out.getvalue().strip()
-
-
-def later(monkeypatch, **time):
-    now = datetime.datetime.now() + datetime.timedelta(**time)
-    monkeypatch.setattr(PasswordResetTokenGenerator, "_now", lambda self: now)
 
 
 def set_new_password(path):
@@ -83,9 +78,9 @@ def test_an_unused_link_dies_when_other_staff_logs_in(client, administrator):
     assert Client().post(path).status_code == 410
 
 
-def test_the_link_expires(client, monkeypatch):
+def test_the_link_expires(client):
     path = first_login_link()
-    later(monkeypatch, days=3, minutes=1)
+    travel(datetime.timedelta(days=3, minutes=1))
     assert client.post(path).status_code == 410
 
 
@@ -175,11 +170,11 @@ def test_a_new_password_does_not_clear_the_login_limit_of_its_address(alice, cli
     assert "Too many" in guess.text
 
 
-def test_a_reset_link_expires_after_three_days(alice, monkeypatch):
+def test_a_reset_link_expires_after_three_days(alice):
     path = one_time_links.reset_path(alice)
-    later(monkeypatch, days=2, hours=23)
+    travel(datetime.timedelta(days=2, hours=23))
     assert "Set a new password" in Client().get(path, follow=True).content.decode()
-    later(monkeypatch, days=3, minutes=1)
+    travel(datetime.timedelta(hours=1, minutes=1))
     assert "no longer works" in Client().get(path, follow=True).content.decode()
 
 

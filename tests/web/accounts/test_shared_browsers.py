@@ -1,14 +1,13 @@
 """A browser may be shared: how long a session lasts, whose a guest's work is, and logging out."""
 
 from datetime import timedelta
-from types import SimpleNamespace
 
 import pytest
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from academy.accounts import guests, logins, session_length
+from academy.accounts import guests, logins
 from academy.accounts.models import User
 from academy.classes.models import Role
 from academy.quizzes.attempts import lifecycle
@@ -18,6 +17,7 @@ from labs.models import Run
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests import login_cases as cases
+from tests.clock import travel
 from tests.login_cases import CODE, PASSWORD
 from tests.lti_cases import user_of
 from tests.quiz_source import VOTES, quiz_of
@@ -26,17 +26,8 @@ pytestmark = pytest.mark.django_db
 QUESTION = "/accounts/guest/work/"
 
 
-@pytest.fixture
-def wait(monkeypatch):
-    clock = SimpleNamespace(now=timezone.now())
-    monkeypatch.setattr(timezone, "now", lambda: clock.now)
-    for module in (logins, session_length):
-        monkeypatch.setattr(module, "time", SimpleNamespace(time=lambda: clock.now.timestamp()))
-
-    def advance(hours):
-        clock.now += timedelta(hours=hours)
-
-    return advance
+def wait(hours):
+    travel(timedelta(hours=hours))
 
 
 def log_in(user, client=None, **more):
@@ -56,7 +47,7 @@ def assistant(bob, taught):
 
 
 @pytest.mark.quick
-def test_only_staff_who_did_not_ask_to_stay_are_logged_out(wait, alice, assistant, instructor):
+def test_only_staff_who_did_not_ask_to_stay_are_logged_out(alice, assistant, instructor):
     ending = [log_in(instructor), log_in(assistant)]
     staying = [log_in(alice), log_in(instructor, stay="on"), log_in(instructor)]
     assert "Stay logged in" in staying[-1].get("/accounts/data/").text
@@ -71,7 +62,7 @@ def test_only_staff_who_did_not_ask_to_stay_are_logged_out(wait, alice, assistan
     assert not any(map(is_logged_in, ending)) and all(map(is_logged_in, staying))
 
 
-def test_a_passer_by_cannot_make_a_session_stay(wait, instructor, client):
+def test_a_passer_by_cannot_make_a_session_stay(instructor, client):
     assert "/accounts/login/" in client.post("/accounts/stay/").url
     log_in(instructor, client)
     wait(1)
@@ -87,7 +78,7 @@ def test_the_wish_to_stay_outlasts_the_second_factor_and_not_the_session(instruc
     assert logins.IDLE_ENDS_AT in client.session
 
 
-def test_a_session_notices_that_its_owner_has_become_staff(wait, alice):
+def test_a_session_notices_that_its_owner_has_become_staff(alice):
     client = log_in(alice)
     User.objects.filter(pk=alice.pk).update(is_staff=True)
     wait(1)
@@ -97,7 +88,7 @@ def test_a_session_notices_that_its_owner_has_become_staff(wait, alice):
 
 
 @pytest.mark.parametrize("by_link", [False, True])
-def test_no_session_ends_during_an_attempt(wait, assistant, taught, by_link):
+def test_no_session_ends_during_an_attempt(assistant, taught, by_link):
     def begin_session():
         client = Client()
         client.post(cases.print_link("bob")) if by_link else log_in(assistant, client)

@@ -430,16 +430,15 @@ def test_a_limit_set_later_does_not_end_an_attempt_before_its_answers_arrived(sc
     )
 
 
+@pytest.mark.clock("2026-11-29 20:15:07.250", tick=False)
 def test_a_receipt_is_on_the_clock_of_the_class_and_practice_shows_none(
-    quiz, alice, as_user, instructor, taught, monkeypatch
+    quiz, alice, as_user, instructor, taught
 ):
     """Kolkata is five and a half hours ahead, and in winter it is the same as in summer."""
     school = taught(alice, time_zone="Asia/Kolkata")
     schedule = QuizSchedule.objects.create(
         quiz=quiz, school_class=school, time_limit_s=3600, released_at=timezone.now()
     )
-    at = datetime.datetime(2026, 11, 29, 20, 15, 7, 250_000, tzinfo=datetime.UTC)
-    monkeypatch.setattr(policy, "now", lambda: at)
     pages = {}
     for place in (school, None):
         attempt = lifecycle.begin(alice, quiz, place)

@@ -10,7 +10,6 @@ from django.apps import apps
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.db.models import F
-from django.utils import timezone
 from redis.exceptions import RedisError
 
 from academy.classes import members
@@ -30,6 +29,7 @@ from academy.web import arrivals
 from labs.live import redis_client
 from lessons.models import Quiz
 from lessons.publishing import revisions
+from tests.clock import travel
 from tests.quiz_source import UPLOAD, VOTES, WORD, quiz_of
 
 LIMIT_S = 600
@@ -312,16 +312,14 @@ def test_the_effect_of_late_answers_follows_the_regrades(
     assert "The grade stays" in page.text and list_ticked(page) == [attempt]
 
 
-def test_an_upgrade_declines_the_answers_that_are_over_seven_days_old(
-    held, attempt, bob, monkeypatch
-):
+def test_an_upgrade_declines_the_answers_that_are_over_seven_days_old(held, attempt, bob):
     his = lifecycle.begin(bob, held.quiz, held.school_class)
     expire(attempt, 10)
     save_late(attempt, "b")
     now = policy.now()
     expire(his, 10)
     save_late(his, "b")
-    monkeypatch.setattr(timezone, "now", lambda: now + timedelta(days=7))
+    travel(now + timedelta(days=7), tick=False)
     migration = import_module("academy.quizzes.migrations.0034_declined_answers")
     migration.decline_old_answers(apps, connection.schema_editor())
     assert [late.attempt for late in waiting_answers.find(held).late] == [his]

@@ -12,7 +12,7 @@ from tests.web.exams.small_bank import write_sum
 from tests.web.schedules.quiz_steps import begin
 
 SET = {
-    "opens_at": "2025-01-01T09:00",
+    "opens_at": f"{timezone.now().year - 2}-01-01T09:00",
     "closes_at": f"{timezone.now().year + 1}-06-01T10:00",
     "time_limit": 45,
     "category": "new",

@@ -118,7 +118,7 @@ def save_totals(desk, *totals, **more):
 
 def preview_copy(desk, school):
     desk.open(reverse("planning:copy", args=[school.pk]))
-    return desk.click("Preview", opens_on="2025-01-06")
+    return desk.click("Preview", opens_on=f"{timezone.now().year - 2}-01-06")
 
 
 def create_copy(desk, *students, **choices):
@@ -493,7 +493,7 @@ def test_a_changed_condition_is_named_by_its_choice(exam):
 
 
 def test_only_an_exam_on_paper_can_be_published_afterwards(exam, desk):
-    past = SET | {"closes_at": "2025-01-01T10:00"}
+    past = SET | {"closes_at": SET["opens_at"].replace("T09", "T10")}
     for mode, status in (("room", 422), ("paper", 302)):
         assert desk.client.post(locate(exam, "set"), past | {"mode": mode}).status_code == status
 

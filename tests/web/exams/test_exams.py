@@ -197,7 +197,8 @@ def test_draws_neither_repeat_a_question_nor_run_short(taught, instructor, ines)
 
 @pytest.mark.quick
 def test_a_set_exam_is_a_quiz_of_the_class(exam, school, ines, as_user, alice):
-    for wrong in ({"closes_at": "2025-01-02T09:00"}, {"opens_at": ""}, {"category_name": ""}):
+    past = SET["opens_at"].replace("T09", "T10")
+    for wrong in ({"closes_at": past}, {"opens_at": ""}, {"category_name": ""}):
         assert ines.post(locate(exam, "set"), SET | wrong).status_code == 422
     for _ in range(2):
         ines.post(locate(exam, "set"), SET)

@@ -15,7 +15,6 @@ from academy.quizzes.marking import marks, mastery
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy, visibility
 from academy.site.refusals import Refused
-from labs import clock
 from labs.exercises import registry
 from labs.models import ChallengePassed
 from labs.pages.cards import listings
@@ -23,6 +22,7 @@ from lessons.content import concepts
 from lessons.models import Question, Quiz
 from lessons.progress import tracking
 from lessons.publishing import revisions
+from tests.clock import travel
 from tests.course import put_course
 from tests.quiz_source import ELECT, RIGHT, VOTES, WHICH, quiz_of
 from tests.studio_cases import pass_brief
@@ -311,17 +311,15 @@ def test_nothing_is_due_on_the_day_of_the_answer(alice, quiz):
 
 
 def test_a_review_falls_due_at_midnight_and_counts_for_the_day_of_its_submission(
-    as_user, alice, varied_quiz, monkeypatch
+    as_user, alice, varied_quiz
 ):
     def set_clock(days, minutes):
-        moment = review_schedule.find_midnight(today + days * DAY) + minutes * MINUTE
-        monkeypatch.setattr(clock, "offset_s", (moment - timezone.now()).total_seconds())
+        travel(review_schedule.find_midnight(today + days * DAY) + minutes * MINUTE)
 
     def submit_blank(attempt):
         lifecycle.submit(attempt.pk, alice, attempt.submit_key, {})
         marks.grade_answers(attempt.pk, one_replay=False)
 
-    monkeypatch.setattr(policy, "now", clock.now)
     today, client = timezone.now().date(), as_user(alice)
     set_clock(1, -10)
     submit_blank(lifecycle.begin(alice, varied_quiz))

@@ -6,6 +6,7 @@ from types import SimpleNamespace
 import pytest
 from django.conf import settings
 from django.test import Client
+from django.utils import timezone
 
 from labs import catalog
 from labs.exercises import registry
@@ -18,6 +19,7 @@ from lessons.publishing import revisions
 from lessons.search import english, indexing, queries
 from lessons.search import views as search_views
 from lessons.search.indexing import make_section_entries
+from tests.clock import travel
 from tests.course import put_course
 from tests.quiz_source import quiz_of, write_inline, write_puzzle
 
@@ -385,7 +387,7 @@ def test_the_search_is_only_read(client, course):
 def test_who_searches_too_often_waits(client, course, monkeypatch, as_user, alice):
     monkeypatch.setattr(search_views, "OF_ADDRESS_MAX", 2)
     monkeypatch.setattr(search_views, "OF_MEMBER_MAX", 3)
-    monkeypatch.setattr(search_views.time, "time", lambda: 1_800_000_000)  # all within one minute
+    travel(timezone.now(), tick=False)  # all within one minute
     assert [client.get("/search/?q=x").status_code for _ in range(3)] == [200, 200, 429]
     assert "Wait a minute" in client.get("/search/?q=x").content.decode()
     assert client.get("/search/").status_code == 200

@@ -3,7 +3,7 @@
 import re
 from base64 import b64decode
 from datetime import timedelta
-from time import monotonic, time
+from time import monotonic
 
 import pytest
 from defusedxml.ElementTree import fromstring
@@ -16,6 +16,7 @@ from lessons.diagrams import mermaid, store
 from lessons.item_bank import question_store, standalone
 from lessons.models import Diagram, sha256_of
 from lessons.publishing import revisions
+from tests.clock import travel
 from tests.quiz_source import quiz_of
 from tests.rule_cases import set_exam
 from tests.web.rooms.room_steps import enter
@@ -130,21 +131,21 @@ def test_readers_get_a_diagram_that_once_ran_out_of_time(db, client, lesson_sour
         busy.setattr(limits, "ELAPSED_S_MAX", 0)
         revisions.take_file(lesson_source(extra=fence("graph LR\nbusy-->idle")))
     assert not is_drawn()
-    monkeypatch.setattr(store, "time", lambda: time() + 61)
+    travel(timedelta(seconds=61))
     monkeypatch.setattr(expiry, "monotonic", lambda: monotonic() + 61)
     assert is_drawn()
 
 
 def test_retries_become_rare_and_a_mistake_is_never_tried_again(db, monkeypatch):
-    now, tried = [0], []
+    start, tried = timezone.now().replace(microsecond=0), []
 
     def fail(source):
-        tried.append((source, now[0]))
+        tried.append((source, (timezone.now() - start).seconds))
         return diagrams.Drawing(fault="No.", is_provisional=source == "costly")
 
     monkeypatch.setattr(store, "draw_within_limits", fail)
-    monkeypatch.setattr(store, "time", lambda: now[0])
-    for now[0] in range(0, 1200, 30):
+    for seconds in range(0, 1200, 30):
+        travel(start + timedelta(seconds=seconds), tick=False)
         store.load_drawing("wrong"), store.load_drawing("costly")
     assert tried == [("wrong", 0), *(("costly", at) for at in (0, 30, 90, 690))]
 

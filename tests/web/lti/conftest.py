@@ -1,5 +1,6 @@
 """Every test that uses `lms` runs against the Moodle profile and the Canvas profile."""
 
+from datetime import timedelta
 from decimal import Decimal
 
 import pytest
@@ -13,8 +14,9 @@ from academy.lti.protocol import keys
 from academy.quiz_management import scheduling
 from lessons.models import Quiz
 from lessons.publishing import revisions
+from tests.clock import travel
 from tests.job_cases import work_off
-from tests.lti_cases import SITE, Clock, launch, synced
+from tests.lti_cases import SITE, launch, synced
 from tests.lti_platform import INSTRUCTOR, key_pair, running_lms
 from tests.lti_profiles import Canvas, Moodle
 from tests.quiz_source import VOTES, quiz_of
@@ -64,18 +66,18 @@ def ines(lms, course, as_user, instructor):
 
 
 @pytest.fixture
-def clock(monkeypatch):
-    made = Clock()
-    monkeypatch.setattr(timezone, "now", lambda: made.at)
-    return made
+def stopped_clock():
+    """The time of the site and of the LMS stands still until a test lets it pass."""
+    travel(timezone.now().replace(microsecond=0) + timedelta(seconds=1), tick=False)
 
 
 @pytest.fixture
-def committed(django_capture_on_commit_callbacks, clock):
+def committed(django_capture_on_commit_callbacks, stopped_clock):
     """Lets time pass, and then runs a function, what waits for its commit, and the due jobs."""
 
     def run(change=lambda: None, after_s=600):
-        clock.advance(after_s)
+        # Even without a pause, a step comes after the one before it.
+        travel(timedelta(seconds=after_s, microseconds=1), tick=False)
         with django_capture_on_commit_callbacks(execute=True):
             change()
         work_off("default")
@@ -84,7 +86,7 @@ def committed(django_capture_on_commit_callbacks, clock):
 
 
 @pytest.fixture
-def essay(lms, course, ines, clock):
+def essay(lms, course, ines, stopped_clock):
     """A column that is marked by hand and sent, in a class with Jane and Kim."""
     lms.add("u-kim", "Kim")
     synced(course)

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.utils import timezone
 
 from academy.gradebook import final_grades, finalising
 from academy.lti import grades, problems, undelivered
@@ -86,16 +87,14 @@ def test_the_advice_follows_the_reason_that_the_platform_gives(
 
 
 @only_moodle
-def test_an_undecided_cell_leaves_no_number_in_the_lms(
-    lms, course, essay, set_quiz, committed, clock
-):
+def test_an_undecided_cell_leaves_no_number_in_the_lms(lms, course, essay, set_quiz, committed):
     column = set_quiz()
     grades.start(course, column)
     committed(decide(column, "jane", 4))
     assert lms.grade("quiz:check-9-1", "u-jane") == (4, 10)
     course.school_class.columns.update(hidden_from_students=True)
     attempt = hand_in(column, "jane", "b")
-    Attempt.objects.filter(pk=attempt.pk).update(submitted_at=clock.at + timedelta(seconds=1))
+    Attempt.objects.filter(pk=attempt.pk).update(submitted_at=timezone.now() + timedelta(seconds=1))
     committed(grades.sweep)
     assert lms.grade("quiz:check-9-1", "u-jane") is None
 

@@ -5,7 +5,6 @@ import os
 import shutil
 import time
 from datetime import timedelta
-from types import SimpleNamespace
 from unittest.mock import Mock
 
 import psycopg
@@ -27,27 +26,27 @@ from academy.monitoring.templatetags.alerts import list_warnings
 from academy.runtime.disk_space import GB
 from academy.site import health
 from academy.web import page_queue
-from labs import clock
 from labs.live import stream
 from labs.models import Poster
 from labs.tasks import expire_posters
+from tests.clock import travel
 
 LOW, LOW_ENDED = "Warning: Disk space is low", "Resolved: Disk space is low"
 
 
 class Server:
-    """A clock, a disk and workers that the test controls."""
+    """A disk and workers that the test controls."""
 
     def __init__(self, inbox):
         self.inbox, self.redis = inbox, stream.connection()
-        self.now, self.free, self.total = timezone.now(), 50 * GB, 100 * GB
+        self.free, self.total = 50 * GB, 100 * GB
         self.workers, self.has_beat = {"all@a": list(workers.REQUIRED_QUEUES)}, True
 
     def run(self, minutes=1):
         """Returns the subjects of the mail that was sent meanwhile."""
         self.inbox.mails.clear()
         for _ in range(minutes):
-            self.now += timedelta(minutes=1)
+            travel(timedelta(minutes=1), tick=False)
             for hostname, queues in self.workers.items():
                 workers.record_heartbeat(hostname, queues)
             self.redis.delete(snapshots.JOBS)
@@ -67,8 +66,7 @@ def server(administrator, inbox, settings, tmp_path, monkeypatch):
     administrator.email = "root@example.org"
     administrator.save()
     monkeypatch.delenv("KUBERNETES_SERVICE_HOST", raising=False)
-    monkeypatch.setattr(timezone, "now", lambda: server.now)
-    monkeypatch.setattr(workers, "time", SimpleNamespace(time=lambda: server.now.timestamp()))
+    travel(timezone.now(), tick=False)
     monkeypatch.setattr(shutil, "disk_usage", lambda path: server)
     monkeypatch.setattr(health, "database", Mock(return_value="ok"))
     return server
@@ -107,7 +105,7 @@ def test_page_mail_and_status_agree_without_a_write(server, as_user, administrat
     server.free = 13 * GB
     assert (server.run(4), ask_status()) == ([LOW_ENDED], (200, "ok\n"))
     assert "9.0\xa0GB free" in server.inbox.mails[0].get_content()
-    server.now += timedelta(minutes=5)
+    travel(timedelta(minutes=5), tick=False)
     assert ask_status() == (503, "warning\n")
 
 
@@ -124,7 +122,7 @@ def test_a_process_whose_slots_are_stuck_shows(server, monkeypatch):
     assert (server.run(2), ask_status()) == (["Resolved: A web process is stuck"], (200, "ok\n"))
 
 
-def test_a_queue_that_does_not_move_shows_and_a_long_one_does_not(server, monkeypatch):
+def test_a_queue_that_does_not_move_shows_and_a_long_one_does_not(server):
     def pass_minutes(count, each_minute=lambda: None):
         for _ in range(count):
             each_minute()
@@ -132,7 +130,6 @@ def test_a_queue_that_does_not_move_shows_and_a_long_one_does_not(server, monkey
             server.run()
         return ask_status()[0]
 
-    monkeypatch.setattr(clock, "read_unix_s", lambda: server.now.timestamp())
     kind = next(kind for kind in KINDS.values() if kind.queue == "default")
     kind.enqueue_all([Job(key=str(n), sender="class:1") for n in range(20)])
     assert pass_minutes(8, lambda: worker.due([kind]).first().delete()) == 200
@@ -208,7 +205,7 @@ def test_a_permanent_refusal_is_tried_again_only_once_a_day(
     settings.EMAIL_HOST_PASSWORD = password or settings.EMAIL_HOST_PASSWORD
     assert (server.run(10), deliver.call_count) == ([], 1)
     assert ("535" if password else "550") in state.load_state().mail_error
-    server.now += timedelta(days=1)
+    travel(timedelta(days=1), tick=False)
     assert (server.run(6), deliver.call_count) == ([], 2)
 
 

@@ -21,6 +21,7 @@ from academy.operations.archive.file import ArchiveError
 from academy.quizzes.models import Attempt, QuizSchedule
 from labs.live import stream
 from lessons.models import Quiz
+from tests.clock import travel, travel_logged_in
 
 START = datetime(2024, 3, 5, 3, tzinfo=UTC)
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
@@ -29,10 +30,10 @@ GB = 1 << 30
 
 @pytest.fixture
 def machine(db, settings, tmp_path, monkeypatch):
-    """A clock and a disk that the test sets, with empty backups that pass their check."""
-    machine = SimpleNamespace(now=START, free=50 * GB, total=100 * GB)
+    """A disk that the test sets, with empty backups that pass their check."""
+    machine = SimpleNamespace(free=50 * GB, total=100 * GB)
     settings.LOCAL_DIR, settings.BACKUP_KEEP, settings.BACKUP_HOUR = tmp_path, 2, 4
-    monkeypatch.setattr(timezone, "now", lambda: machine.now)
+    travel(START, tick=False)
     monkeypatch.setattr(shutil, "disk_usage", lambda path: machine)
     monkeypatch.setattr(nightly, "backup", lambda path: path.touch())
     monkeypatch.setattr(nightly, "check_by_restoring", Mock())
@@ -55,12 +56,12 @@ def back_up_in_process(yields=True):
     return ""
 
 
-def stay_awake(machine, minutes):
+def stay_awake(minutes):
     scheduler.back_up_if_due()
     for _ in range(minutes // 10):
-        machine.now += 10 * MINUTE
+        travel(10 * MINUTE, tick=False)
         scheduler.back_up_if_due()
-    return [f"{made_at:%d %H:%M}" for made_at, _ in files.list_checked(machine.now)]
+    return [f"{made_at:%d %H:%M}" for made_at, _ in files.list_checked(timezone.now())]
 
 
 def begin_attempt(user, school_class, deadline_at):
@@ -73,17 +74,17 @@ def begin_attempt(user, school_class, deadline_at):
 
 @pytest.mark.quick
 def test_one_is_made_each_night_and_a_laptop_catches_up_but_not_at_once(machine):
-    assert stay_awake(machine, 10) == []
-    assert stay_awake(machine, 90) == ["05 04:00", "05 03:20"]
-    machine.now = START + DAY + 6 * HOUR
-    assert stay_awake(machine, 40) == ["06 09:20", "05 04:00"]
+    assert stay_awake(10) == []
+    assert stay_awake(90) == ["05 04:00", "05 03:20"]
+    travel(START + DAY + 6 * HOUR, tick=False)
+    assert stay_awake(40) == ["06 09:20", "05 04:00"]
 
 
 def test_none_is_made_by_a_second_scheduler_or_if_they_are_off(machine, settings):
     with try_advisory_lock("backup scheduler"):
-        assert stay_awake(machine, 20) == []
+        assert stay_awake(20) == []
     settings.BACKUP_KEEP = 0
-    assert stay_awake(machine, 20) == []
+    assert stay_awake(20) == []
     assert status.read_gauges() == {}
 
 
@@ -91,16 +92,16 @@ def test_it_waits_for_an_exam_but_not_for_homework_or_practice(machine, alice, s
     begin_attempt(alice, school_class, START + 7 * DAY)
     begin_attempt(alice, None, START + HOUR)
     exam = begin_attempt(alice, school_class, START + HOUR)
-    assert stay_awake(machine, 30) == []
+    assert stay_awake(30) == []
     Attempt.objects.filter(pk=exam.pk).update(state="abandoned")
-    assert stay_awake(machine, 0) == ["05 03:30"]
+    assert stay_awake(0) == ["05 03:30"]
 
 
 def test_it_waits_only_ten_hours_for_exams_that_never_end(machine, monkeypatch):
-    assert stay_awake(machine, 20) == ["05 03:20"]
+    assert stay_awake(20) == ["05 03:20"]
     monkeypatch.setattr(scheduler, "is_exam_time", lambda now: True)
     monkeypatch.setattr(scheduler, "run_backup", run := Mock(side_effect=back_up_in_process))
-    assert stay_awake(machine, 11 * 60) == ["05 14:00", "05 03:20"]
+    assert stay_awake(11 * 60) == ["05 14:00", "05 03:20"]
     run.assert_called_once_with(False)
 
 
@@ -161,7 +162,7 @@ def test_a_site_whose_check_always_fails_keeps_the_last_backup_of_each_day(machi
     def back_up_twice_daily(times):
         for _ in range(times):
             back_up_in_process()
-            machine.now += 12 * HOUR
+            travel(12 * HOUR, tick=False)
         return sorted(path.stem[14:] for path in files.get_folder().glob("nightly-*.academy"))
 
     nightly.check_by_restoring.side_effect = ArchiveError("No CREATEDB.")
@@ -174,7 +175,7 @@ def test_administrators_are_warned_until_a_retry_passes(machine, as_user, admini
     operator = as_user(administrator)
     assert "academy_backup_age_seconds +Inf" in operator.get("/metrics").text
     machine.free = GB // 10
-    assert stay_awake(machine, 20) == []
+    assert stay_awake(20) == []
     check_site()
     for path in ("/", "/monitoring/"):
         page = operator.get(path).text
@@ -182,51 +183,52 @@ def test_administrators_are_warned_until_a_retry_passes(machine, as_user, admini
     assert "nearly full" not in as_user(alice).get("/").text
     assert "academy_backup_failed 1.0" in operator.get("/metrics").text
     machine.free = 50 * GB
-    assert stay_awake(machine, 130) == ["05 05:20"]
+    assert stay_awake(130) == ["05 05:20"]
     assert " old</b>, and it passed a test restore" in operator.get("/monitoring/").text
     assert "academy_backup_age_seconds 600.0" in operator.get("/metrics").text
     check_site()
-    machine.now += MINUTE
+    travel(MINUTE, tick=False)
     check_site()
     assert list_warnings() == []
-    machine.now += 2 * DAY
+    travel_logged_in(operator, 2 * DAY, tick=False)
     check_site()
     assert "no checked backup from the last 36 hours" in operator.get("/monitoring/").text
 
 
 def test_a_lost_status_is_rebuilt_from_the_files(machine):
-    stay_awake(machine, 20)
+    stay_awake(20)
     stream.connection().delete(status.KEY)
     call_command("backup", "--if-due")
-    assert status.read_status().newest_at == machine.now
+    assert status.read_status().newest_at == timezone.now()
 
 
 def test_a_site_that_never_stays_up_long_enough_is_warned(machine, alice):
     alice.date_joined = START - 2 * DAY
     alice.save()
-    assert stay_awake(machine, 0) == []
+    assert stay_awake(0) == []
     check_site()
     assert "no checked backup" in list_warnings()[0]
 
 
 @pytest.mark.quick
 def test_the_command_fails_with_the_backup(machine):
-    stay_awake(machine, 10)
-    machine.free, machine.now = 0, machine.now + 10 * MINUTE
+    stay_awake(10)
+    machine.free = 0
+    travel(10 * MINUTE, tick=False)
     with pytest.raises(CommandError, match="free disk space"):
         call_command("backup", "--if-due")
 
 
 def test_a_failure_is_still_reported_after_a_restart_until_a_backup_passes(machine):
     nightly.check_by_restoring.side_effect = [None, ArchiveError("Damaged."), None]
-    stay_awake(machine, 60)
+    stay_awake(60)
     for _ in range(2):
         check_site()
         assert list_warnings() == ["The last nightly backup failed. Damaged."]
         stream.connection().delete(status.KEY)
         check_site()
-        stay_awake(machine, 0)
-    stay_awake(machine, 20)
+        stay_awake(0)
+    stay_awake(20)
     check_site()
     assert list_warnings() == []
 

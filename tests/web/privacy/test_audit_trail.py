@@ -172,6 +172,7 @@ def test_a_reader_costs_no_entry_and_no_look_at_the_session(
 # --- classes ---
 
 
+@pytest.mark.clock("2027-01-04")
 def test_settings_members_roles_and_dates_of_a_class_are_told(as_user, instructor, taught, alice):
     school = taught()
     client = as_user(instructor)
