@@ -39,6 +39,7 @@ from academy.quizzes.schedules import policy
 from academy.runtime.paths import ROOT
 from tests.job_cases import skip_pauses, work_off
 from tests.races.rounds import HALF, LEADER, RIGHT, STUCK_S, Queue, audit, sent, waiting_for_a_lock
+from tests.tiers import sample
 from tests.worker_pool import kill, kill_pool, list_pool
 
 pytestmark = pytest.mark.slow
@@ -159,6 +160,7 @@ def doomed(course, database, tmp_path, eventually):
         yield url, child
 
 
+@pytest.mark.full
 def test_a_whole_worker_is_killed_and_its_job_stays(course, asked, doomed, eventually):
     """Nobody is left who could say that it failed."""
     url, child = doomed
@@ -241,7 +243,7 @@ def silent():
         yield bound.getsockname()[1]
 
 
-@pytest.mark.parametrize("broker", [away, silent])
+@pytest.mark.parametrize("broker", sample([away, silent]))
 def test_handing_in_without_a_broker(grading, database, eventually, broker):
     """The student has the receipt at once; the sweeper finds what was never asked for."""
     made = grading(3)
@@ -360,6 +362,7 @@ def answer(address, request):
     return int(said.split()[1]), location and location[1]
 
 
+@pytest.mark.full
 def test_every_connection_to_the_database_is_cut_again_and_again(course, asked, database):
     """In a burst of drafts, hand-ins and marks. A request that failed is sent again, as browsers
     do; what was told before holds.

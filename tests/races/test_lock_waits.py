@@ -105,6 +105,7 @@ def test_the_wait_of_a_form_and_of_an_answer_is_limited(students, monkeypatch):
     assert status(alice.save()) == 200
 
 
+@pytest.mark.full
 def test_a_page_and_a_beginning_queue_again(students, eventually, monkeypatch):
     monkeypatch.setattr(lock_waits, "WAIT_S_MAX", 0.3)
     monkeypatch.setattr(page_queue, "RETRY_S", (0, 0))
@@ -119,6 +120,7 @@ def test_a_page_and_a_beginning_queue_again(students, eventually, monkeypatch):
     assert (status(page), status(begin)) == (200, 302)
 
 
+@pytest.mark.full
 def test_a_slow_statement_that_waits_for_no_lock_is_left_alone(monkeypatch):
     monkeypatch.setattr(lock_waits, "WAIT_S_MAX", 0)
     freed = []

@@ -42,6 +42,7 @@ def unless_gone(act):
     return run
 
 
+@pytest.mark.full
 def test_two_deletions_are_one(course):
     made = course(TIMES)
     rows = made.handed_in(made.users[: TIMES // 2], 1, lambda i: RIGHT)
@@ -95,6 +96,7 @@ def test_deleting_against_marking_and_deciding(course):
     audit(made)
 
 
+@pytest.mark.full
 def test_deleting_against_beginning_another_attempt(course):
     made = course(TIMES)
     made.handed_in(made.users, 1, lambda i: RIGHT)

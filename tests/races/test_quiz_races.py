@@ -50,6 +50,7 @@ from tests.races.rounds import (
     race,
     sent,
 )
+from tests.tiers import sample
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LIMIT_S, GRACE_S = 60, 15
@@ -151,7 +152,7 @@ def test_submit_against_the_deadline(course, asked):
     assert set(reasons) == {"student", "time"}, reasons
 
 
-@pytest.mark.parametrize("first", ["submit", "finalize", "save"])
+@pytest.mark.parametrize("first", sample(["submit", "finalize", "save"]))
 def test_who_waits_at_the_lock_past_the_deadline_is_late(course, eventually, first):
     """The clock is read when the attempt is held, not when the request came."""
     made = course(time_limit_s=LIMIT_S, grace_s=GRACE_S)
@@ -217,6 +218,7 @@ def test_draft_against_submit(course):
     } >= set(seen), seen
 
 
+@pytest.mark.full
 def test_two_tabs_on_one_question(course):
     """One of two answers on the same revision is kept, the other is told of it and may insist. None
     that was kept is missing in the log.
@@ -272,6 +274,7 @@ def test_two_tabs_begin(course):
     audit(made)
 
 
+@pytest.mark.full
 def test_two_students_claim_the_last_paper_while_a_worker_discards_it(course):
     made = course()
     users = made.enrol(2 * CHANGES)
@@ -311,6 +314,7 @@ def is_dated_by(attempt, seconds):
     return attempt.deadline_at == attempt.started_at + datetime.timedelta(seconds=seconds)
 
 
+@pytest.mark.full
 def test_beginning_against_a_change_of_rules(course):
     """Whoever is first, the attempt ends by the rules there are; meanwhile a worker marks an
     earlier one, whose cell the change posts.
@@ -382,6 +386,7 @@ def test_an_attempt_made_while_another_tab_waits_is_counted(course, eventually):
     audit(made)
 
 
+@pytest.mark.full
 def test_two_tabs_begin_to_practise(course):
     made = course(released_at=timezone.now())
     users = made.enrol(FEWER)
@@ -445,6 +450,7 @@ def test_grading_against_submit_and_against_itself(course, asked):
         assert scores[attempt.pk] == (decided[i // 2 % 4] if i % 2 else (2, 3, 0)), i
 
 
+@pytest.mark.full
 def test_extra_time_against_the_timer(course):
     """Extra time comes at the moment time is up: the attempt goes on with it or has ended before,
     and nothing between.
@@ -541,6 +547,7 @@ def test_a_decision_in_the_gradebook_against_a_grade(course):
         ), i
 
 
+@pytest.mark.full
 def test_other_rules_against_a_grade(course):
     """What a column is worth and how attempts count change while a grade is posted: no cell is left
     with what held before.
@@ -578,6 +585,7 @@ def test_other_rules_against_a_grade(course):
     audit()
 
 
+@pytest.mark.full
 def test_taking_an_attempt_out_against_marks(course, asked):
     """Whoever was first, it counts no more: no worker and no decision brings it back."""
     made = course()
@@ -632,6 +640,7 @@ def nothing_is_posted():
         cursor.execute("LOCK TABLE gradebook_gradebookevent IN SHARE MODE")
 
 
+@pytest.mark.full
 def test_a_regrade_against_everything(course, asked):
     """Two workers write it while somebody decides, and attempts that it must also reach are
     handed in.

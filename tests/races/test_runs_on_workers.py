@@ -59,6 +59,7 @@ def test_no_request_of_a_student_or_an_author_simulates(post):
     assert not checked["problems"] and "Who leads" in checked["preview"]
 
 
+@pytest.mark.full
 def test_workers_compute_posters_the_seeds_of_challenges_and_old_keys(post, live_site):
     revisions.take_file(HEAD + quiz_of(PREDICT, ELECT))
     post(reverse("quizzes:begin", args=[Quiz.objects.get(lesson__number="9.1").name]))

@@ -111,6 +111,7 @@ def alone(run, until_us):
     return events
 
 
+@pytest.mark.full
 def test_a_worker_killed_in_the_middle_of_a_slice(live_site, alice, run, worker_orders, eventually):
     def has_stopped():
         return any(child.status() == psutil.STATUS_STOPPED for child in list_pool())

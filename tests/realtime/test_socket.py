@@ -110,6 +110,7 @@ def test_a_run_is_computed_by_a_worker_and_arrives_in_order(live_site, alice, ru
         assert seqs == list(range(1, len(seqs) + 1)), "no event twice, none missing"
 
 
+@pytest.mark.full
 def test_a_run_waits_while_a_class_queues_and_then_goes_on(live_site, alice, run, monkeypatch):
     with Tab(live_site, alice, run.pk) as tab:
         tab.hello()
@@ -188,6 +189,7 @@ def test_a_player_that_comes_back_gets_what_it_lacks_and_nothing_twice(live_site
         assert tab.chunks() == [(0, 3), (0, 4)]
 
 
+@pytest.mark.full
 def test_a_player_may_come_back_at_a_moment(live_site, alice, run):
     with Tab(live_site, alice, run.pk) as tab:
         tab.hello()
@@ -236,6 +238,7 @@ def test_acting_in_the_past_makes_a_branch_that_can_be_followed(live_site, alice
         branch.need(4_000_000)
 
 
+@pytest.mark.full
 def test_redis_comes_back_empty_and_the_player_notices_only_a_short_wait(live_site, alice, run):
     with Tab(live_site, alice, run.pk) as tab:
         tab.hello()
@@ -245,6 +248,7 @@ def test_redis_comes_back_empty_and_the_player_notices_only_a_short_wait(live_si
         assert tab.chunks() == [(0, 1), (0, 2), (0, 3), (0, 4), (0, 5)]
 
 
+@pytest.mark.full
 def test_a_moment_long_gone_is_computed_again_for_the_one_who_seeks_it(live_site, alice, run):
     with Tab(live_site, alice, run.pk) as tab:
         tab.hello()
@@ -352,6 +356,7 @@ def test_the_holder_of_a_link_watches_and_cannot_act(live_site, alice, charlie, 
     assert shared.commands.count() == 0
 
 
+@pytest.mark.full
 def test_who_comes_back_late_is_told_where_things_happened(live_site, alice, run):
     with Tab(live_site, alice, run.pk) as tab:
         tab.hello()
@@ -438,6 +443,7 @@ def test_what_comes_after_the_last_word_is_not_answered(live_site, alice, run, c
     assert "Unexpected ASGI message" not in caplog.text
 
 
+@pytest.mark.full
 def test_a_socket_that_nobody_uses_is_put_to_sleep_with_its_own_code(
     live_site, alice, run, monkeypatch
 ):
@@ -447,6 +453,7 @@ def test_a_socket_that_nobody_uses_is_put_to_sleep_with_its_own_code(
         assert tab.closed() == 4410
 
 
+@pytest.mark.full
 def test_a_player_far_into_a_run_comes_back_and_plays_on(live_site, alice, run):
     with Tab(live_site, alice, run.pk) as tab:
         tab.hello()
@@ -460,6 +467,7 @@ def test_a_player_far_into_a_run_comes_back_and_plays_on(live_site, alice, run):
         stream.connection().flushdb()  # the second time Redis has forgotten everything
 
 
+@pytest.mark.full
 def test_a_moment_is_computed_for_only_so_many_at_once(live_site, alice, run, monkeypatch):
     monkeypatch.setattr(quotas, "ONE_OFFS_MAX", 0)
     with Tab(live_site, alice, run.pk) as tab:
@@ -486,6 +494,7 @@ def test_the_history_checkers_say_what_they_found_when_they_are_asked(live_site,
         assert "client operations" in said["text"]
 
 
+@pytest.mark.full
 def test_a_history_that_breaks_a_promise_is_shown_with_its_evidence(live_site, alice):
     switch = next(one for one in runs.lab("raft").switches if one.name == "safe_reads")
     broken = runs.create(
@@ -500,6 +509,7 @@ def test_a_history_that_breaks_a_promise_is_shown_with_its_evidence(live_site, a
         assert said["outcome"] == "violated" and said["evidence"]
 
 
+@pytest.mark.full
 def test_only_so_many_are_judged_at_once(live_site, alice, run, monkeypatch):
     monkeypatch.setattr(quotas, "ONE_OFFS_MAX", 0)
     with Tab(live_site, alice, run.pk) as tab:
@@ -530,6 +540,7 @@ def test_on_a_full_site_a_newcomer_waits_and_a_watcher_does_not(
         late.need(2_000_000)
 
 
+@pytest.mark.full
 def test_a_player_who_comes_back_to_stored_chunks_keeps_the_seat(
     live_site, alice, run, settings, eventually
 ):

@@ -161,7 +161,7 @@ def test_a_stranger_can_neither_begin_nor_look_nor_cancel(alice, bob, run):
         assert response.status_code == 404
 
 
-@pytest.mark.slow
+@pytest.mark.full
 @pytest.mark.django_db(transaction=True)
 def test_a_hundred_seeds_on_a_real_worker(live_site, alice, run, eventually):
     client = Client()

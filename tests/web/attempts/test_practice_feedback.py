@@ -28,6 +28,7 @@ from tests.quiz_source import (
     WORD,
     quiz_of,
 )
+from tests.tiers import sample
 from tests.web.attempts.practice_steps import HTMX, WRONG, check, fields, reveal
 
 pytestmark = pytest.mark.slow
@@ -53,7 +54,7 @@ def wrong_of(item):
     return next(one for one in item.dealt["options"] if one != right_of(item))
 
 
-@pytest.mark.parametrize("uid", WRONG)
+@pytest.mark.parametrize("uid", sample(WRONG, 3))
 def test_each_type_tells_the_mark_and_what_is_right(practice, as_user, alice, uid):
     answer, right = WRONG[uid]
     item = item_of(practice, uid)

@@ -254,6 +254,7 @@ def test_no_text_keeps_the_site_from_answering(as_user, instructor, paths, matte
     assert said in html.unescape(re.sub("<[^>]+>", "", response.content.decode()))
 
 
+@pytest.mark.full
 def test_the_longest_text_of_what_costs_most_is_read(lesson_source):
     paragraph = "![" * (PARAGRAPH_MAX // 2) + "\n\n"
     worst = (paragraph * 20)[: SOURCE_BYTES_MAX - 1000]

@@ -6,6 +6,7 @@ from lessons.content import course_files
 from lessons.course import embeds
 from lessons.questions import registry
 from lessons.questions.variants import survey
+from tests.tiers import sample
 from tests.web.course.course_text import LESSONS, QUESTIONS
 
 TEMPLATES = {question.uid: question for question in QUESTIONS if question.is_template}
@@ -43,13 +44,13 @@ def test_no_condition_for_marks_leaves_an_answer_that_is_always_right():
             assert not set.intersection(*map(list_tips, template.for_marks.known_good)), uid
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_the_course_passes_the_trials_that_an_import_leaves_out():
     assert course_files.problems(LESSONS, embeds.find_lab_info) == {}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
+@pytest.mark.parametrize("lesson", sample(LESSONS), ids=lambda lesson: lesson.number)
 def test_no_template_has_a_faulty_variant_or_a_fixed_or_dominant_key(lesson):
     assert [
         (question.uid, problem.what)

@@ -82,7 +82,7 @@ def test_only_those_who_had_finished_a_page_have_finished_its_successor(change, 
     assert len(list_unread(bob, make_route(f"8.1/{read}"))) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_whatever_was_finished_in_0_6_0_stays_finished(taught, monkeypatch):
     monkeypatch.setattr(indexing, "index_lesson", lambda *_: None)  # neither holds any progress
     monkeypatch.setattr(question_store, "publish_quizzes", lambda *_: None)

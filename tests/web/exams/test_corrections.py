@@ -211,6 +211,7 @@ def test_lettered_choices_get_numerals_and_an_essay_its_limit(exam, desk):
     assert desk.page.select_one(".exam-answers ol")["type"] == "i"
 
 
+@pytest.mark.full
 def test_an_assistant_checks_the_letters_of_a_puzzle(exam, school, desk, students, as_user, person):
     add_question(exam, write_puzzle())
     midterm = set_exam(exam, "paper")
@@ -252,6 +253,7 @@ def test_totals_keep_their_scale_and_a_later_rule_asks_to_mark_again(exam, schoo
     assert read_grades(midterm, *students) == [75, 93.75]
 
 
+@pytest.mark.full
 def test_a_question_that_only_some_versions_have_gives_two_scales(exam, desk, students):
     exam.slots[2] |= {"candidates": ["q-sum", "q-other"], "is_pinned": False}
     exam.save()
@@ -299,6 +301,7 @@ def test_an_instructor_lifts_the_grades_that_hide_totals(
     assert read_grades(midterm, *students) == [50, 4]
 
 
+@pytest.mark.full
 def test_tables_are_read_as_they_were_meant_or_refused_with_the_cause(exam, school, desk, students):
     ada = {"listed_as": "Ada Byron", "student_number": "007"}
     school.memberships.filter(user=students[0]).update(**ada)
@@ -366,6 +369,7 @@ def test_a_copy_has_the_corrections_and_outlives_its_class(
     assert [rule.reason for rule in third.rules.all()] == ["", ""] and not third.notices.exists()
 
 
+@pytest.mark.full
 def test_a_lessons_quiz_loses_a_question_only_in_the_copy(school, desk, students, as_user):
     quiz = Quiz.objects.get()
     schedule = scheduling.set_quiz(school, quiz, rules={}, points=Decimal(3), weight=Decimal(1))
@@ -386,6 +390,7 @@ def test_a_lessons_quiz_loses_a_question_only_in_the_copy(school, desk, students
     assert not plain.left_out and not plain.rules.exists()
 
 
+@pytest.mark.full
 def test_an_exam_without_a_question_left_is_copied_as_a_draft(exam, school, desk):
     midterm = set_exam(exam)
     for name in ("votes", "word", "sum"):
@@ -416,6 +421,7 @@ def test_only_the_owner_corrects_the_original(exam, school, desk, students, inst
     assert read_grades(copy, *students) == [50, 50] and not requests.offered(school)
 
 
+@pytest.mark.full
 def test_applying_a_key_can_correct_its_lesson(exam, desk, instructor):
     quiz = quiz_of(pooled(VOTES), pooled(WORD), SUM, pick=1)
     lesson, _ = revisions.take_file(write_lesson("9.1", a=quiz))
@@ -475,6 +481,7 @@ def test_a_skipped_question_brings_no_warning_and_no_retry(exam, students, instr
     assert "does not count" in result and "Retry" not in result
 
 
+@pytest.mark.full
 def test_a_preview_says_that_another_regrade_is_at_work(exam, desk):
     first = correct_votes(midterm := set_exam(exam))
     assert "still at work" not in desk.preview(midterm, "sum", "drop_item").text
@@ -505,6 +512,7 @@ def test_versions_repeat_no_values_while_there_are_others(exam, desk):
     assert len({paper.items[-1][1]["_variant"]["id"] for paper in exam.papers.all()}) == 8
 
 
+@pytest.mark.full
 def test_the_sheet_says_that_final_grades_do_not_follow(exam, school, desk, instructor):
     sheet = part(set_exam(exam, "paper"), "questions")
     assert "are finalised" not in save_totals(desk.open(sheet), "4", "5").text

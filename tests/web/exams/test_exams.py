@@ -30,6 +30,7 @@ from lessons.item_bank.selection import Criteria
 from lessons.models import Question, QuestionVersion, Quiz
 from tests import exercise_cases, studio_cases
 from tests.quiz_source import ELECT, ESSAY, ORDER, PAIRS, VOTES, WHICH, WORD, write_puzzle
+from tests.tiers import repeats
 from tests.web.exams.exam_steps import SET, locate, store_alone
 from tests.web.exams.small_bank import publish, publish_small_bank, write_sum
 from tests.web.learning.small_course import make_route
@@ -97,6 +98,7 @@ def test_a_class_without_a_plan_chooses_pages_and_is_told_what_runs_short(school
     assert "Asked three times or more" in page.text
 
 
+@pytest.mark.full
 def test_an_exam_of_practical_work_fills_its_hour_and_names_its_public_tasks(
     school, instructor, ines
 ):
@@ -146,12 +148,13 @@ def test_a_swap_leaves_no_week_without_a_question(exam, instructor):
     store_alone("q-2-own", instructor, pages=["9.2/a"])
     editing.pin_question(exam, instructor, "q-1-b")
     slots = read(exam).exam.slots
-    for seed in range(40):
+    for seed in range(repeats(10, 40)):
         Exam.objects.update(seed=seed, slots=slots, rejected=[])
         editing.swap_slot(Exam.objects.get(), instructor, slots[1]["id"])
         assert list_pools(exam)[1] == ["q-2-own"], seed
 
 
+@pytest.mark.full
 def test_only_a_search_finds_own_questions_without_pages(exam, instructor, ines, bob):
     store_alone("q-own", instructor, pages=[], difficulty="easy")
     store_alone("q-later", instructor, pages=["9.3/b"], difficulty="easy")
@@ -164,6 +167,7 @@ def test_only_a_search_finds_own_questions_without_pages(exam, instructor, ines,
     assert list_pools(exam)[-1] == ["q-own"]
 
 
+@pytest.mark.full
 def test_the_plan_warns_of_the_pages_that_an_exam_needs(exam, school, ines, monkeypatch):
     def list_missing():
         plan = ines.get(f"/classes/{school.pk}/plan/")
@@ -361,6 +365,7 @@ def test_printed_versions_differ_and_outlast_changes(exam, instructor, ines):
         )
 
 
+@pytest.mark.full
 def test_queries_do_not_grow_with_the_questions(exam, instructor, ines):
     def count_queries():
         with CaptureQueriesContext(connection) as queries:
@@ -380,6 +385,7 @@ def test_a_copy_gets_todays_questions_of_a_lessons_quiz(school):
     assert (copied.kept_versions, copied.kept_slots) == ({}, None)
 
 
+@pytest.mark.full
 def test_a_draft_of_calculations_says_so_and_a_puzzle_balances_and_prints(exam, instructor, ines):
     assert "misses the aim" in ines.get(locate(exam), follow=True).text
     publish(4, write_puzzle(), VOTES.replace(":points:", ":asks-for: reasoning\n:points:"))

@@ -74,6 +74,7 @@ def test_reading_a_document_or_a_picture_does_not_load_the_site():
     assert subprocess.run([sys.executable, "-c", check], cwd=ROOT).returncode == 0
 
 
+@pytest.mark.full
 def test_the_largest_picture_fits_into_the_limit(as_user, instructor):
     largest = documents.picture(size=(8000, 8000), mode="LA", colour=(9, 9), compress_level=1)
     sent = {"file": SimpleUploadedFile("a.png", largest), "kind": "picture"}

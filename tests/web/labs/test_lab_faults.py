@@ -76,6 +76,7 @@ def test_a_fault_ends_its_run_once_and_no_other(make_lab, alice, caplog):
     assert compute(runs.create(alice, slug)) == ""
 
 
+@pytest.mark.full
 def test_repeated_faults_set_a_lab_aside_until_its_code_changes(
     make_lab, alice, tmp_path, monkeypatch
 ):
@@ -94,6 +95,7 @@ def test_repeated_faults_set_a_lab_aside_until_its_code_changes(
     assert compute(runs.create(alice, slug)) == ""
 
 
+@pytest.mark.full
 def test_it_takes_three_accounts_to_set_a_lab_aside_for_a_fourth(
     make_lab, alice, bob, administrator, instructor
 ):
@@ -111,6 +113,7 @@ def test_it_takes_three_accounts_to_set_a_lab_aside_for_a_fourth(
     assert compute(bystander).startswith(faults.SET_ASIDE)
 
 
+@pytest.mark.full
 def test_many_commands_at_one_moment_are_no_fault(make_lab):
     commands = [Command(seq, 0, "renew", {}) for seq in range(1, 301)]
     engine = releases.begin(runs.lab("crypto"), {}, 1)
@@ -126,12 +129,13 @@ def test_a_file_whose_setup_loops_is_refused(make_lab, alice):
         files.read(alice, files.written(run).encode())
 
 
+@pytest.mark.full
 def test_a_state_that_is_too_large_for_a_checkpoint_ends_its_run(make_lab, alice, monkeypatch):
     monkeypatch.setattr(overruns, "CHECKPOINT_BYTES_MAX", 10)
     assert overruns.STATE in compute(runs.create(alice, make_lab("click")[0]))
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_a_loop_on_real_processes_is_located_too(make_lab, alice, sandbox, monkeypatch, tmp_path):
     monkeypatch.setattr(overruns, "STALL_S_MAX", 1)  # waiting for the jail takes some
     monkeypatch.setenv("LABS_DIR", str(tmp_path))
@@ -142,6 +146,7 @@ def test_a_loop_on_real_processes_is_located_too(make_lab, alice, sandbox, monke
     assert find_gone({run})[run.pk].endswith(line)
 
 
+@pytest.mark.full
 def test_a_sweep_stops_at_its_first_fault(make_lab, alice):
     slug, line = make_lab("later")
     sweep = sweeps.begin(alice, runs.create(alice, slug), count=20, until_us=9_000_000)
@@ -150,6 +155,7 @@ def test_a_sweep_stops_at_its_first_fault(make_lab, alice):
     assert finding["text"].endswith(line)
 
 
+@pytest.mark.full
 def test_parameters_whose_setup_loops_are_tried_once(make_lab, alice, as_user, caplog):
     slug, line = make_lab("setup")
     for _ in range(2):

@@ -88,6 +88,7 @@ def test_a_short_post_mortem_takes_only_its_own_choices(hers, alice):
     assert Shift.objects.get().post_mortem
 
 
+@pytest.mark.full
 def test_the_short_night_needs_two_clues(hers, monkeypatch):
     monkeypatch.setattr(shifts, "draw_seed", lambda: 1)
     url = hers.post("/on-call/start/", {"incident": "five-minutes"}).url
@@ -102,6 +103,7 @@ def test_the_short_night_needs_two_clues(hers, monkeypatch):
     assert by_place & by_time == {Shift.objects.get().variant.trigger}
 
 
+@pytest.mark.full
 def test_every_lost_mark_is_explained(hers, shift, monkeypatch):
     monkeypatch.setattr(judge, "OTHER_NIGHTS", 1)
     url, variant = shift.get_absolute_url(), shift.variant
@@ -123,11 +125,13 @@ def test_the_map_colours_only_the_users(hers, shift):
     assert {box["id"] for box in boxes if box["state"] != "neutral"} == {"users"}
 
 
+@pytest.mark.full
 def test_a_chart_is_described_by_its_steps():
     described = charts.describe_series([0, 0, 0, 48, 52, 50, 50, 1, 0], "%", 52)
     assert described == "0 % from 02:45, then 48 to 52 % from 02:48, then 0 to 1 % from 02:52"
 
 
+@pytest.mark.full
 def test_a_student_is_told_how_to_go_on_while_waiting(hers, shift):
     url = shift.get_absolute_url()
     hers.post(f"{url}act/", {"turn": 0, "what": "wait"})
@@ -137,6 +141,7 @@ def test_a_student_is_told_how_to_go_on_while_waiting(hers, shift):
     assert "The error rate has fallen" in hers.get(url).text
 
 
+@pytest.mark.full
 def test_whoever_reads_on_during_the_judging_is_led_back(hers, shift, as_user, bob):
     url = shift.get_absolute_url()
     Shift.objects.update(post_mortem={"trigger": 0})
@@ -212,6 +217,7 @@ def test_a_bad_value_is_refused_in_the_words_of_the_form(text):
     )
 
 
+@pytest.mark.full
 def test_the_check_refuses_an_incident_whose_trigger_is_harmless(tmp_path, capsys):
     text = (files.LIBRARY / "1-first-night.yaml").read_text().replace("amount: 100", "amount: 1")
     (tmp_path / "mild.yaml").write_text(text)
@@ -233,6 +239,7 @@ def test_a_turn_that_was_given_up_can_be_tried_again(hers, shift, monkeypatch):
     assert hers.get(url).context["clock"] == "03:04"
 
 
+@pytest.mark.full
 def test_the_address_that_a_page_polls_does_not_grow(hers, shift):
     Shift.objects.update(post_mortem={"trigger": 0})
     url = shift.get_absolute_url()
@@ -262,6 +269,7 @@ def own_folder(tmp_path, monkeypatch):
     steps.list_cards.cache_clear()
 
 
+@pytest.mark.full
 def test_a_site_adds_an_incident_in_its_own_folder(hers, own_folder):
     text = (files.LIBRARY / "2-bank.yaml").read_text().replace("The bank", "The café")
     (own_folder / "7-cafe.yaml").write_text(text, encoding="utf-8-sig", newline="\r\n")
@@ -274,6 +282,7 @@ def test_a_site_adds_an_incident_in_its_own_folder(hers, own_folder):
         call_command("incidents")
 
 
+@pytest.mark.full
 def test_a_class_follows_the_night_that_its_instructor_presents(
     taught, instructor, alice, bob, hers, as_user, monkeypatch, django_capture_on_commit_callbacks
 ):

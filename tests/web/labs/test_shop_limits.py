@@ -67,6 +67,7 @@ def test_the_limits_are_found_in_turns_and_the_run_is_the_one_that_gave_way(
     assert f"Only {survey.limits.healthy.result.availability_percent:g} % " in note.fields["result"]
 
 
+@pytest.mark.full
 def test_a_design_above_the_budget_adds_a_point_that_stays_and_changes_no_pass(hers):
     find_limits(hers)
     url = drawn(hers, plain(configure(OURS, (Setting("database", "size", "large"),))), "shop-0")
@@ -114,10 +115,12 @@ def test_the_limits_are_closed_during_an_exam(hers, alice, monkeypatch):
     assert surveys.find_latest(alice, plain(OURS)) is None
 
 
+@pytest.mark.full
 def test_every_chapter_has_landmarks():
     assert all(len(read_landmarks()[brief.slug]) > 1 for brief in list_chapters())
 
 
+@pytest.mark.full
 def test_a_missed_scenario_of_a_chapter_can_be_watched_even_if_it_is_not_its_trouble(hers):
     url = drawn(hers, plain(library.starter(library.briefs()["shop-0"])), "shop-1")
     hers.post(f"{url}judge/")

@@ -150,6 +150,7 @@ def test_a_night_is_restored_explained_and_repaired(hers, alice, client, monkeyp
     assert hers.get(f"{url}repair/").url == url
 
 
+@pytest.mark.full
 def test_an_accepted_risk_is_documented_and_not_replayed(hers, alice):
     night = search(hers)
     skip_to_debrief(night)
@@ -168,6 +169,7 @@ def test_an_accepted_risk_is_documented_and_not_replayed(hers, alice):
     assert (request["accepted"], request["replayed"]) == (["dead-worker"], [])
 
 
+@pytest.mark.full
 def test_a_repair_that_differs_from_the_mitigation_is_explained(hers):
     night = search(hers)
     skip_to_debrief(night)
@@ -178,6 +180,7 @@ def test_a_repair_that_differs_from_the_mitigation_is_explained(hers):
     assert "our mitigation: At Workers, set “Machines” to 5." in hers.get(url).text
 
 
+@pytest.mark.full
 def test_the_console_says_when_the_errors_have_dipped_since_the_page(hers):
     shift = search(hers).shift
     work_off("live")
@@ -187,6 +190,7 @@ def test_the_console_says_when_the_errors_have_dipped_since_the_page(hers):
         assert console.build(shift, "", "")["had_lull"] == had_lull
 
 
+@pytest.mark.full
 def test_the_shop_grows_while_nothing_is_found(hers, monkeypatch):
     nothing = paging.Outcome(tried=("A rush: No outage.",))
     monkeypatch.setattr(paging, "find_playable", lambda *asked: nothing)
@@ -197,6 +201,7 @@ def test_the_shop_grows_while_nothing_is_found(hers, monkeypatch):
     assert search(hers, ours="yes").is_ours
 
 
+@pytest.mark.full
 def test_a_later_pass_begins_a_new_series(hers, alice):
     skip_to_debrief(search(hers))
     Night.objects.update(repair=plain(read_solution("shop-6").alternative))
@@ -208,6 +213,7 @@ def test_a_later_pass_begins_a_new_series(hers, alice):
     assert read_history(alice).find_series().drawing == later
 
 
+@pytest.mark.full
 def test_the_console_offers_the_settings_of_the_board():
     brief, design = library.briefs()["shop-10"], read_solution("shop-10").design
     parts = {one.id: getattr(one, "part", "wire") for one in (*design.boxes, *design.wires)}

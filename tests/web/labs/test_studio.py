@@ -193,6 +193,7 @@ def test_a_run_of_a_design_is_an_ordinary_run(hers, alice, monkeypatch):
     assert len(sweeps.look(alice, sweep)["findings"]) == 2
 
 
+@pytest.mark.full
 def test_only_untouched_runs_of_a_design_give_way(hers, monkeypatch):
     monkeypatch.setattr("academy.studio.board.UNTOUCHED_RUNS_MAX", 1)
     url = drawn(hers)
@@ -202,6 +203,7 @@ def test_only_untouched_runs_of_a_design_give_way(hers, monkeypatch):
     assert [url in hers.get(run).text for run in (played, older, newer)] == [True, False, True]
 
 
+@pytest.mark.full
 def test_a_run_can_begin_with_an_open_scenario_and_gives_way_too(hers, alice, monkeypatch):
     monkeypatch.setattr("academy.studio.board.UNTOUCHED_RUNS_MAX", 1)
     own = Design.objects.create(user=alice, slug="shop-10")
@@ -259,6 +261,7 @@ def test_the_judge_works_in_turns_and_tells_days_and_costs(hers, monkeypatch):
     assert "You changed" in hers.get(f"{url}judgement/").text and "You changed" not in page
 
 
+@pytest.mark.full
 def test_a_missed_day_is_watched_as_the_judge_ran_it(hers):
     url = drawn(hers, WEAK)
     assert hers.post(f"{url}watch/", {"day": "parade"}).status_code == 404, "no verdict yet"
@@ -313,6 +316,7 @@ def test_an_upgrade_takes_the_wording_out_of_current_conditions_only(alice):
     assert found == {migration.digest(shop.without_words()), "outdated", "discarded"}
 
 
+@pytest.mark.full
 def test_a_judgement_that_an_earlier_judge_began_starts_again(hers):
     hers.post(f"{drawn(hers)}judge/")
     stale = {"result": EARLIER_VERDICT["days"][0], "boxes": {}}
@@ -351,6 +355,7 @@ def gallery(hers, taught, alice, bob, as_user):
     return his.post(f"{drawn(his)}exhibit/", {"class": school.pk, "named": "on"}).url
 
 
+@pytest.mark.full
 def test_a_gallery_compares_under_the_same_conditions(gallery, as_user, instructor, lesson_source):
     judge_all()
     staff = as_user(instructor)
@@ -395,6 +400,7 @@ def test_an_earlier_verdict_gives_no_remedy_away_and_tells_of_no_hidden_failures
     }
 
 
+@pytest.mark.full
 def test_what_failed_last_is_played_first_and_shown_at_once(hers, monkeypatch):
     url = drawn(hers, WEAK)
     hers.post(f"{url}judge/")

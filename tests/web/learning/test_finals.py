@@ -164,6 +164,7 @@ def test_keys_from_an_earlier_final_earn_nothing_for_a_week(hers):
     assert take_final(hers, route="own").percent == 50
 
 
+@pytest.mark.full
 @pytest.mark.parametrize(("lessons", "chance"), [(11, 0.25), (11, 0.5), (2, 0.25)])
 def test_guessing_until_lucky_shows_no_ability(lessons, chance):
     dice, numbers = random.Random(1), list(map(str, range(lessons)))
@@ -234,7 +235,7 @@ def test_the_design_of_an_exam_appears_with_its_mark(hers, alice, taught):
     assert "Your design: A shop" in hers.get(END).text
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_each_built_in_final_asks_about_every_lesson_of_its_route(alice):
     put_course(searchable=False)
     for slug in files.list_routes():

@@ -215,7 +215,7 @@ def test_every_exercise_names_concepts_that_exist():
     assert {slug for one in listed.values() for slug in one.concepts} <= concepts.by_slug().keys()
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_the_map_shows_the_askers_own_mastery_of_a_design(as_user, client, alice):
     put_course(searchable=False)
     asked = Question.objects.filter(current__spec__has_key="studio_brief").first().current

@@ -196,7 +196,7 @@ def answered(questions):
     return len(questions) - len(missed)
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_questions_of_beginners_find_their_answer():
     put_course()
     assert answered(QUESTIONS) >= 55
@@ -223,6 +223,7 @@ def test_authors_do_not_write_the_questions_of_this_test_beside_a_concept():
     assert not {question for question in QUESTIONS if len(question.split()) > 3} & phrases
 
 
+@pytest.mark.full
 def test_one_search_leads_to_everything_about_caching(client):
     put_course()
     html = client.get(queries.search_entries("caching").results[0].url).text

@@ -40,6 +40,7 @@ def test_everyone_reads_a_lesson(client, lesson):
     assert 'id="first"' in page
 
 
+@pytest.mark.full
 def test_the_lesson_of_the_course_shows_its_lab(client):
     put_course()
     page = client.get(address_of("8.5", "lab-raft-first")).content.decode()

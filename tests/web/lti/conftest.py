@@ -20,10 +20,12 @@ from tests.lti_cases import SITE, launch, synced
 from tests.lti_platform import INSTRUCTOR, key_pair, running_lms
 from tests.lti_profiles import Canvas, Moodle
 from tests.quiz_source import VOTES, quiz_of
+from tests.tiers import sample
 
 
-@pytest.fixture(params=[Moodle, Canvas])
+@pytest.fixture(params=sample([Moodle, Canvas]))
 def profile(request):
+    """CI tries Canvas where it differs, in the tests that are `only_canvas`."""
     return request.param
 
 

@@ -20,6 +20,7 @@ from tests.lti_cases import (
     read_rows,
 )
 from tests.lti_profiles import refuse
+from tests.tiers import sample
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
@@ -72,11 +73,13 @@ def test_an_overridden_grade_is_given_on_the_columns_own_scale(lms, ines, course
 @only_canvas
 @pytest.mark.parametrize(
     ("answer", "advice"),
-    [
-        (refuse(422, "This course has concluded."), "Extend the course's end date"),
-        ((403, "User in requested score is not enrolled in the org unit", {}), "Enrol them"),
-        ((404, {"Message": "User in requested score does not exist"}, {}), "Enrol them"),
-    ],
+    sample(
+        [
+            (refuse(422, "This course has concluded."), "Extend the course's end date"),
+            ((403, "User in requested score is not enrolled in the org unit", {}), "Enrol them"),
+            ((404, {"Message": "User in requested score does not exist"}, {}), "Enrol them"),
+        ]
+    ),
 )
 def test_the_advice_follows_the_reason_that_the_platform_gives(
     lms, ines, course, essay, committed, answer, advice

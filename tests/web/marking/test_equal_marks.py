@@ -178,7 +178,7 @@ class ExamDay:
         return alike.values()
 
 
-@pytest.mark.parametrize("seed", sample(range(40), 2))
+@pytest.mark.parametrize("seed", sample(range(40)))
 def test_equal_answers_get_equal_grades_whenever_they_are_handed_in(
     db, seed, lesson_source, taught, person, instructor, monkeypatch
 ):

@@ -193,6 +193,7 @@ def test_late_work_says_what_of_it_counts(ines, held, handed_in, alice):
     assert "of which 50 % count" in page(ines.get(path(held, made)))
 
 
+@pytest.mark.full
 def test_the_list_of_a_large_class_takes_the_same_number_of_queries(
     ines, held, handed_in, person, school, django_assert_max_num_queries
 ):

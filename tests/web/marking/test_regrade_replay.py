@@ -22,6 +22,7 @@ from lessons.models import Quiz
 from lessons.publishing import revisions
 from lessons.questions.types import lab_challenge
 from tests.quiz_source import ELECT, quiz_of
+from tests.tiers import sample
 
 pytestmark = pytest.mark.slow
 
@@ -93,7 +94,7 @@ def test_what_is_as_stored_is_no_difference_though_the_runs_are_gone(school):
 
 
 @pytest.mark.parametrize(
-    "changes", [{"outcome": "not_met"}, {"evidence": (1, 2)}, {"digest": "0" * 32}]
+    "changes", sample([{"outcome": "not_met"}, {"evidence": (1, 2)}, {"digest": "0" * 32}])
 )
 def test_another_verdict_evidence_or_digest_is_reported(school, judged_otherwise, changes):
     judged_otherwise(**changes)

@@ -625,6 +625,7 @@ def test_taking_back_restores_the_gradebook_and_deletes_nothing(regraded, school
     assert restored.reason == "Taken back: Too generous"
 
 
+@pytest.mark.full
 def test_a_worker_that_dies_while_taking_back_a_stored_batch_is_followed_by_another(
     corrected, school, instructor, monkeypatch
 ):
@@ -658,6 +659,7 @@ def test_a_worker_that_is_late_writes_nothing_of_what_is_taken_back(regraded, sc
     assert GradeEvent.objects.count() == count
 
 
+@pytest.mark.full
 def test_a_later_regrade_stands_on_a_stored_batch(regraded, school, instructor):
     first = requests.finish(store_batch(school, "votes", "new_key"))
     second = regraded("full_credit")
@@ -712,6 +714,7 @@ def test_nothing_is_applied_or_taken_back_without_a_reason_or_out_of_turn(
 # The pages
 
 
+@pytest.mark.full
 def test_an_instructor_goes_from_the_offer_to_the_regrade_and_back(
     corrected, school, instructor, as_user, publish
 ):

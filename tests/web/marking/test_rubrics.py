@@ -23,6 +23,7 @@ from lessons.models import Question, Quiz
 from lessons.publishing import revisions
 from tests import exercise_cases
 from tests.quiz_source import ELECT, ESSAY, PREDICT, TRUTH, UPLOAD, quiz_of
+from tests.tiers import sample
 from tests.web.schedules.quiz_steps import publish_as
 
 SCRIPT = {"X-Requested-With": "fetch"}
@@ -162,6 +163,7 @@ def test_an_essay_is_regraded_for_the_whole_class(
     assert consistency.check_class(school).differences == []
 
 
+@pytest.mark.full
 def test_regrades_of_an_essay_build_on_each_other_and_leave_decisions_alone(
     schedule, essays, instructor
 ):
@@ -314,15 +316,28 @@ def marking_form(staff, questions, item):
 
 @pytest.mark.parametrize(
     ("rubric", "mode", "mark", "said"),
-    [
-        ((7, CAUSE.replace("[3]", "[6]"), FIX), "new_key", "5", "<b>4 of 6</b> Names the cause"),
-        ((5, CAUSE.replace("[3]", "[4]"), FIX), "new_key", "3.67", "<b>2.67 of 4</b> Names"),
-        ((4, CAUSE, FIX.replace("remedy", "cure")), "new_key", "3", "<b>1 of 1</b> Gives a cure"),
-        ((3, CAUSE), "new_key", "2", "<b>2 of 3</b> Names the cause"),
-        ((3, CAUSE), "best_of", "2.25", "<b>2 of 3</b> Names the cause"),
-        ((6, CAUSE, FIX, ADDED), "best_of", "4.5", "<b>1 of 1</b> Gives a remedy"),
-        ((8,), "new_key", "6", "<b>6 of 8</b> The answer"),
-    ],
+    sample(
+        [
+            (
+                (7, CAUSE.replace("[3]", "[6]"), FIX),
+                "new_key",
+                "5",
+                "<b>4 of 6</b> Names the cause",
+            ),
+            ((5, CAUSE.replace("[3]", "[4]"), FIX), "new_key", "3.67", "<b>2.67 of 4</b> Names"),
+            (
+                (4, CAUSE, FIX.replace("remedy", "cure")),
+                "new_key",
+                "3",
+                "<b>1 of 1</b> Gives a cure",
+            ),
+            ((3, CAUSE), "new_key", "2", "<b>2 of 3</b> Names the cause"),
+            ((3, CAUSE), "best_of", "2.25", "<b>2 of 3</b> Names the cause"),
+            ((6, CAUSE, FIX, ADDED), "best_of", "4.5", "<b>1 of 1</b> Gives a remedy"),
+            ((8,), "new_key", "6", "<b>6 of 8</b> The answer"),
+        ],
+        3,
+    ),
 )
 def test_marks_follow_a_corrected_rubric(
     schedule, essays, correct, as_user, alice, instructor, rubric, mode, mark, said
@@ -341,6 +356,7 @@ def test_marks_follow_a_corrected_rubric(
     assert points(essays) == BEFORE and requests.offered(school)
 
 
+@pytest.mark.full
 def test_an_added_criterion_is_previewed_and_goes_back_to_the_markers(
     schedule, essays, questions, correct, as_user, alice, instructor
 ):
@@ -368,6 +384,7 @@ def test_an_added_criterion_is_previewed_and_goes_back_to_the_markers(
     assert "divide the vote" in as_user(alice).get(f"/attempts/{essays[0].attempt_id}/").text
 
 
+@pytest.mark.full
 def test_corrections_of_a_rubric_build_on_the_markers_points_and_can_be_taken_back(
     schedule, essays, questions, correct, as_user, instructor
 ):
@@ -409,6 +426,7 @@ def test_a_reopened_attempt_has_the_markers_points_under_the_new_rubric(
     assert requests.offered(schedule.school_class) == []
 
 
+@pytest.mark.full
 def test_the_regrade_page_speaks_of_a_run_only_for_a_prediction(
     schedule, lesson_source, as_user, instructor
 ):

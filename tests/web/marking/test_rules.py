@@ -56,6 +56,7 @@ from tests.rule_cases import (
     store_key,
     undo,
 )
+from tests.tiers import sample
 from tests.web.marking.desk import Desk
 from tests.web.schedules.quiz_steps import publish_as
 
@@ -150,6 +151,7 @@ def test_a_class_has_its_own_key(exam, school, students, desk, taught, bob, publ
     assert requests.offered(school) == []
 
 
+@pytest.mark.full
 def test_every_type_with_a_written_key_can_be_corrected(publish, school, students, desk):
     publish(WHICH, LONG, TRIPS, WORD, PAIRS, ORDER, CAUSE, TRUTH)
     exam = set_exam(school)
@@ -181,7 +183,7 @@ def test_the_old_key_also_counts_in_a_paper_with_the_new_version(exam, students,
     assert read_grades(exam, *students[:2]) == [50, 50]
 
 
-@pytest.mark.parametrize("edit", [("of five?", "of three?"), ("} Two", "} Most")])
+@pytest.mark.parametrize("edit", sample([("of five?", "of three?"), ("} Two", "} Most")]))
 def test_a_key_does_not_mark_a_version_that_asked_something_else(
     exam, school, students, publish, desk, edit
 ):
@@ -256,6 +258,7 @@ def test_slow_marking_under_a_rule_is_left_to_a_worker(exam, students, by, monke
     assert anna.attempts.get().state == dora.attempts.get().state == "graded"
 
 
+@pytest.mark.full
 def test_the_command_makes_a_rule_in_each_assessment(exam, school, students):
     anna, dora, _ = students
     other = set_exam(school, "final")
@@ -312,6 +315,7 @@ def test_a_replaced_attempt_is_neither_counted_nor_listed(exam, school, students
     assert (shown["effect"].answers, len(shown["page"])) == (1, 1)
 
 
+@pytest.mark.full
 def test_a_stored_batch_reaches_nobody_else_until_it_is_made_a_rule(exam, school, students, desk):
     anna, dora, emil = students
     finish(begin(exam, anna), long="150")
@@ -341,6 +345,7 @@ def test_a_stored_batch_takes_its_turn_among_the_rules(exam, school, students):
     assert (read_grades(exam, anna), GradeEvent.objects.count()) == ([0], logged)
 
 
+@pytest.mark.full
 def test_a_batch_that_was_adopted_keeps_its_place_and_an_old_dry_run_is_refused(
     exam, school, students
 ):
@@ -357,6 +362,7 @@ def test_a_batch_that_was_adopted_keeps_its_place_and_an_old_dry_run_is_refused(
         apply(old)
 
 
+@pytest.mark.full
 def test_previews_and_finalising_name_those_who_are_not_reached(exam, school, students, desk, by):
     attempts = [finish(begin(exam, student)) for student in students]
     interventions.mark(map_items(attempts[0])["votes"], Decimal(0), **by)
@@ -418,6 +424,7 @@ def test_final_grades_and_next_term_are_left_alone(exam, school, students, by, i
     assert not read_curve(copied.quiz_schedules.get()) and not copied.regrades.exists()
 
 
+@pytest.mark.full
 def test_queries_do_not_grow_with_the_class(exam, school, person, desk):
     rule = apply(
         plan_rule(exam, "votes", "best_of", to_version=store_key(exam, "votes", {"right": "a"}))
@@ -484,6 +491,7 @@ def test_a_wrong_stored_key_is_offered_and_stays_until_then(
     assert read_grades(exam, *students[:2]) == [100, 100]
 
 
+@pytest.mark.full
 def test_a_class_is_deleted_with_its_keys(exam, school, students, desk, monkeypatch):
     finish(begin(exam, students[0]), votes="a")
     apply(plan_rule(exam, "votes", "new_key", to_version=store_key(exam, "votes", {"right": "a"})))
@@ -494,6 +502,7 @@ def test_a_class_is_deleted_with_its_keys(exam, school, students, desk, monkeypa
     assert find_question("votes").versions.count() == 1
 
 
+@pytest.mark.full
 def test_undo_names_those_who_skipped_a_question_as_told(exam, school, students, desk, by):
     finish(begin(exam, students[0]))
     desk.preview(exam, "votes", "drop_item").apply()

@@ -57,6 +57,7 @@ def carl(as_user, colleague):
     return as_user(colleague)
 
 
+@pytest.mark.full
 def test_filters_find_questions_with_a_fixed_number_of_queries(ines, lesson_source):
     revisions.take_file(lesson_source(extra=quiz_of(VOTES)))
     own = write_question(ines, **{"difficulty-level": "hard"}).uid
@@ -91,7 +92,7 @@ def test_a_tryout_checks_a_practice_variant_without_an_attempt(ines):
     assert not Attempt.objects.exists()
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_questions_of_many_types_can_be_shown_and_copied(ines, lesson_source):
     more = {
         "exercise": ":exercise: echo",

@@ -65,7 +65,7 @@ def plain(page):
     return " ".join(unescape(re.sub(r"<[^>]+>", " ", page.content.decode())).split())
 
 
-@pytest.mark.slow
+@pytest.mark.full
 def test_the_documented_type_is_played_from_the_preview_to_the_statistics(
     documented, own_folder, lesson_source, as_user, instructor, alice
 ):

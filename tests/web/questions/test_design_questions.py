@@ -165,6 +165,7 @@ def test_in_practice_the_judge_runs_the_hidden_days(publish, as_user, alice):
     assert Judgement.objects.get().brief["days"][0]["title"] == SECRET
 
 
+@pytest.mark.full
 def test_a_rule_has_a_later_design_judged_by_the_new_brief(
     begin, publish, as_user, alice, instructor
 ):
@@ -237,6 +238,7 @@ def test_a_stored_mark_stays_until_an_instructor_regrades(
     assert points(attempt) == 4
 
 
+@pytest.mark.full
 def test_a_new_judge_is_offered_as_a_regrade_without_publishing(
     begin, as_user, alice, instructor, monkeypatch
 ):

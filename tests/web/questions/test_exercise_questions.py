@@ -141,6 +141,7 @@ def test_an_answer_waits_for_the_sandbox_and_is_out_of_the_students_reach(begin,
     assert json.loads("".join(export.pieces(alice)))["submissions"] == []
 
 
+@pytest.mark.full
 def test_a_mark_is_reached_even_if_each_try_has_time_for_only_one_run(begin, monkeypatch):
     class SlowRun(CaseRun):
         def violation(self):
@@ -201,6 +202,7 @@ def test_a_regrade_runs_the_code_again(begin, as_user, instructor, monkeypatch):
     assert points(hers) == 4
 
 
+@pytest.mark.full
 def test_a_new_version_of_the_exercise_is_offered_as_a_regrade(begin, monkeypatch):
     hers, _ = begin()
     hand_in(hers)
@@ -210,6 +212,7 @@ def test_a_new_version_of_the_exercise_is_offered_as_a_regrade(begin, monkeypatc
     assert [one.what for one in requests.offered(hers.school_class)] == ["grader"]
 
 
+@pytest.mark.full
 def test_marks_of_the_old_judge_stay_when_an_assignment_spans_two(
     begin, as_user, instructor, monkeypatch
 ):
@@ -234,6 +237,7 @@ def test_half_of_the_points_are_for_the_tier(begin):
     assert [grade(asked, one, {"source": "a"}).fraction for one in dealt] == [0.5, 0.5, 1, 1]
 
 
+@pytest.mark.full
 def test_statistics_count_results_and_not_texts():
     given = Given(
         answers=["a", "b", "c", None], fractions=[1, 0.5, 0, 0], right_parts=list, runs=list
@@ -248,6 +252,7 @@ def test_an_author_hears_of_a_wrong_name(lesson_source):
         assert re.search("no (exercise 'none'|bug 'echo'|tier 'tin')", problem.what)
 
 
+@pytest.mark.full
 def test_a_bug_gives_half_for_the_schedule_and_half_for_the_repair(
     begin, as_user, instructor, monkeypatch
 ):

@@ -25,7 +25,7 @@ from lessons.course.embeds import find_lab_info
 from lessons.questions import labs as of_labs
 from lessons.questions.model import Feedback, Unreadable
 from lessons.questions.types.predict import TYPE
-from tests.tiers import repeats
+from tests.tiers import repeats, sample
 
 TEXTS = Path(__file__).resolve().parents[3] / "lessons" / "text"
 HEAD = '---\nid: "9.1"\ntitle: Clocks\n---\n# Clocks\n\n'
@@ -392,7 +392,9 @@ def asked_in_the_course(kind):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("found", asked_in_the_course("predict"), ids=lambda one: one.uid)
+@pytest.mark.parametrize(
+    "found", sample(asked_in_the_course("predict"), 2), ids=lambda one: one.uid
+)
 def test_a_question_of_the_course_has_an_answer_for_everybody_and_not_the_same(found, monkeypatch):
     """A small replay each: the questions of an attempt are dealt while the student waits."""
     monkeypatch.setattr(measures, "STEPS_MAX", 60_000)
