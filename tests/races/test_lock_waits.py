@@ -85,8 +85,9 @@ def test_an_answer_that_begins_again_keeps_its_arrival(students, eventually, mon
         save = alice.save()
         eventually("the wait", list_blocked)
         closes_at = policy.now()
+        [(real_at,)] = fetch_rows("SELECT real_clock_timestamp()")  # as in pg_stat_activity
         QuizSchedule.objects.update(closes_at=closes_at)
-        eventually("another try", lambda: any(began > closes_at for began in list_blocked()))
+        eventually("another try", lambda: any(began > real_at for began in list_blocked()))
     assert status(save) == 200
     assert endings.finalize(alice.attempt.pk)
     final = ResponseEvent.objects.get(kind="final", answer="b")

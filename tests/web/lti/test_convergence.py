@@ -13,7 +13,7 @@ from django.core.management import call_command
 from django.utils import timezone
 
 from academy.accounts.models import User
-from academy.gradebook import cell_values
+from academy.gradebook import cell_values, grid
 from academy.lti import grades, tasks
 from academy.site.refusals import Refused
 from academy.web.credential_cache import credentials
@@ -134,7 +134,7 @@ class Term:
 
     def find_differences(self, column):
         """The students whose share of the points is another one in the LMS."""
-        cells = cell_values.load_cells(column.school_class)
+        cells = grid.load_class_cells(column.school_class).cells  # an undecided one has no number
         for user in User.objects.filter(username__in=STUDENTS):
             ours = cells.get((user.pk, column.pk), cell_values.EMPTY).fraction
             grade = self.lms.grade(column.title, f"u-{user.username}")
