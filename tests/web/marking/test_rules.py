@@ -56,7 +56,6 @@ from tests.rule_cases import (
     store_key,
     undo,
 )
-from tests.tiers import sample
 from tests.web.marking.desk import Desk
 from tests.web.schedules.quiz_steps import publish_as
 
@@ -183,7 +182,7 @@ def test_the_old_key_also_counts_in_a_paper_with_the_new_version(exam, students,
     assert read_grades(exam, *students[:2]) == [50, 50]
 
 
-@pytest.mark.parametrize("edit", sample([("of five?", "of three?"), ("} Two", "} Most")]))
+@pytest.mark.parametrize("edit", [("of five?", "of three?"), ("} Two", "} Most")])
 def test_a_key_does_not_mark_a_version_that_asked_something_else(
     exam, school, students, publish, desk, edit
 ):
