@@ -6,8 +6,10 @@
 
 from typing import TYPE_CHECKING
 
+from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
+from django.utils.module_loading import import_string
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AnonymousUser, _User
@@ -27,3 +29,8 @@ def require_user(user: AnyUser) -> User:
     if not user.is_authenticated:
         raise PermissionDenied
     return user
+
+
+def ensure_user(request: HttpRequest) -> User:
+    """The logged-in user, or a new guest. The site decides whether it admits guests."""
+    return import_string(settings.LABS_ENSURE_USER)(request)

@@ -1,5 +1,5 @@
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from django.contrib import admin
 from django.core.exceptions import PermissionDenied
@@ -10,6 +10,7 @@ from django.utils.html import format_html
 from unfold.admin import ModelAdmin
 from unfold.decorators import display
 
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.authoring import (
     admin_pages,
@@ -74,7 +75,7 @@ class LessonAdmin(NeverMade):
     def add_view(
         self, request: HttpRequest, form_url: str = "", extra_context: Any = None
     ) -> HttpResponse:
-        return creation.start_lesson(self, request)
+        return creation.start_lesson(self, cast(LoggedInRequest, request))
 
     def changelist_view(self, request: HttpRequest, extra_context: Any = None) -> HttpResponse:
         return super().changelist_view(request, (extra_context or {}) | conflicts(request))

@@ -16,6 +16,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 
 from academy.accounts import adoption, guests, last_seen, logins, policy, rate_limits, redirects
+from academy.accounts.models import User
 
 WRONG = "login_failed"  # its limits
 
@@ -43,7 +44,7 @@ class AccountAdapter(DefaultAccountAdapter):
     def get_login_stages(self) -> list[str]:
         return ["academy.accounts.second_factor.CodeStage"]
 
-    def pre_login(self, request: HttpRequest, user: Any, **login: Any) -> HttpResponse | None:
+    def pre_login(self, request: HttpRequest, user: User, **login: Any) -> HttpResponse | None:
         if user.is_simulated:
             return self.respond_user_inactive(request, user)
         is_by_password = read_method(login) is logins.Method.PASSWORD
@@ -52,7 +53,7 @@ class AccountAdapter(DefaultAccountAdapter):
             return redirect(reverse("account_login", query={"next": redirects.read_next(request)}))
         return super().pre_login(request, user, **login)
 
-    def post_login(self, request: HttpRequest, user: Any, **login: Any) -> HttpResponse:
+    def post_login(self, request: HttpRequest, user: User, **login: Any) -> HttpResponse:
         logins.record(request.session, read_method(login))
         if read_method(login) is logins.Method.SSO:
             policy.note_identity(request.session, login["signal_kwargs"]["sociallogin"].account)
@@ -62,7 +63,7 @@ class AccountAdapter(DefaultAccountAdapter):
         redirects.note_landing(request, response)
         return response
 
-    def login(self, request: HttpRequest, user: Any) -> None:
+    def login(self, request: HttpRequest, user: User) -> None:
         super().login(request, user)
         last_seen.mark_seen(request)  # or the next page would write the session again
         adoption.offer(request, user)
@@ -98,11 +99,11 @@ class AccountAdapter(DefaultAccountAdapter):
         """
         return f"log-in:{credentials['username'].lower()}"
 
-    def respond_user_inactive(self, request: HttpRequest, user: Any) -> HttpResponse:
+    def respond_user_inactive(self, request: HttpRequest, user: User) -> HttpResponse:
         """Said to whoever gave the account's password, and to nobody else."""
         return render(request, "account/account_inactive.html", status=403)
 
-    def forget_wrong_passwords(self, request: HttpRequest, user: Any) -> None:
+    def forget_wrong_passwords(self, request: HttpRequest, user: User) -> None:
         """Whoever has just set a password by a link need not wait for having typed the old one
         wrong.
         """

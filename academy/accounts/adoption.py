@@ -6,7 +6,6 @@ so it is asked when the browser first tries to upload some (`static/js/reading_p
 """
 
 from collections.abc import Callable
-from typing import Any
 
 from django.apps import apps
 from django.conf import settings
@@ -20,6 +19,7 @@ from django.views.decorators.http import require_http_methods
 
 from academy.accounts import guests, redirects
 from academy.accounts.models import User
+from labs.users import LoggedInRequest
 
 View = Callable[[HttpRequest], HttpResponse]
 GUEST = "guest_to_adopt"
@@ -74,9 +74,9 @@ def is_step_of_login(path: str) -> bool:
 @never_cache
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def decide(request: HttpRequest) -> HttpResponse:
+def decide(request: LoggedInRequest) -> HttpResponse:
     """Work that is turned down stays with its guest, until that expires."""
-    user: Any = request.user
+    user = request.user
     guest = User.objects.filter(pk=request.session.get(GUEST, 0), is_guest=True).first()
     is_open = guest or request.session.get(PROGRESS) == UNDECIDED
     if is_open and request.method != "POST":

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods
 from academy.accounts import logins, policy, recent_login, redirects
 from academy.accounts.second_factor import CodeForm
 from academy.audit.models import record
+from labs.users import LoggedInRequest
 
 
 class ConfirmationForm(CodeForm):
@@ -42,7 +43,7 @@ class ConfirmationForm(CodeForm):
 @sensitive_post_parameters()
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def confirm_login(request: HttpRequest) -> HttpResponse:
+def confirm_login(request: LoggedInRequest) -> HttpResponse:
     if logins.is_recent(request.session):
         return resume(request)
     form = None
@@ -63,9 +64,9 @@ def confirm_login(request: HttpRequest) -> HttpResponse:
     return render(request, "account/reauthenticate.html", page)
 
 
-def accepts_password(request: HttpRequest) -> bool:
+def accepts_password(request: LoggedInRequest) -> bool:
     """If the school's login is required, only on the way to connecting it."""
-    user: Any = request.user
+    user = request.user
     is_allowed = not settings.REQUIRE_SCHOOL_LOGIN or logins.is_by_password(request.session)
     return bool(is_allowed and user.has_usable_password())
 

@@ -8,6 +8,8 @@ from django.conf import settings
 from django.core.validators import MaxLengthValidator, RegexValidator
 from django.http import HttpRequest
 
+from academy.accounts.models import User
+
 NAME_LENGTH_MAX = 32
 NAME_RULE = (
     "A user name begins with a letter or a digit. It contains only letters, digits and the "
@@ -67,7 +69,7 @@ class SignupForm(Plain, allauth_forms.SignupForm):
         if settings.EMAIL_HOST:
             self.fields["email"].help_text = EMAIL_HELP
 
-    def custom_signup(self, request: HttpRequest, user: Any) -> None:
+    def custom_signup(self, request: HttpRequest, user: User) -> None:
         if self.invitation is not None:
             self.invitation.accept(request, user)
 

@@ -11,6 +11,7 @@ from typing import Any
 from allauth.mfa.models import Authenticator
 from django.db.models import QuerySet
 
+from academy.accounts.models import User
 from academy.audit.models import record
 
 
@@ -21,11 +22,11 @@ def mark_lost(factors: QuerySet[Any]) -> None:
         factors.filter(pk=pk).update(data={"secret": unknown, "is_lost": True})
 
 
-def is_lost(user: Any) -> bool:
+def is_lost(user: User) -> bool:
     return bool(Authenticator.objects.filter(user=user, data__is_lost=True).exists())
 
 
-def remove_if_lost(user: Any) -> None:
+def remove_if_lost(user: User) -> None:
     if is_lost(user):
         Authenticator.objects.filter(user=user).delete()
         record(user, "removed the second factor that a restore had lost")

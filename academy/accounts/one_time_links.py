@@ -11,8 +11,6 @@ last log-in and the rights, and each use changes one of them. Three kinds:
 - one-time login: logs a named account in under any policy. Valid for an hour, until the next login.
 """
 
-from typing import Any
-
 from django.contrib.auth.tokens import PasswordResetTokenGenerator
 from django.db import transaction
 from django.urls import reverse
@@ -45,7 +43,7 @@ class LoginTokens(ResetTokens):
         """Django leaves out the microseconds, and would miss a use within the same second."""
         return f"{super()._make_hash_value(user, timestamp)}{user.last_login}"
 
-    def check_token(self, user: Any, token: str | None) -> bool:
+    def check_token(self, user: User | None, token: str | None) -> bool:
         if not token or not super().check_token(user, token):
             return False
         age_s = self._num_seconds(self._now()) - base36_to_int(token.partition("-")[0])

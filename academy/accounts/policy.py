@@ -17,7 +17,9 @@ from django.db.models import QuerySet
 from django.utils.module_loading import import_string
 
 from academy.accounts import logins
+from academy.accounts.models import User
 from academy.accounts.sso import domains
+from labs.users import AnyUser
 
 IS_OUTSIDER = "login_is_outsider"  # its single sign-on does not count as the school's login
 
@@ -36,7 +38,7 @@ def allows_guests() -> bool:
     return bool(settings.ALLOW_GUESTS and not settings.REQUIRE_SCHOOL_LOGIN)
 
 
-def find_hold(user: Any, session: SessionBase) -> Hold | None:
+def find_hold(user: AnyUser, session: SessionBase) -> Hold | None:
     if not user.is_authenticated:
         return None
     if user.is_guest:
@@ -55,11 +57,11 @@ def note_identity(session: SessionBase, identity: SocialAccount) -> None:
     session[IS_OUTSIDER] = not domains.read_admission(identity.extra_data)
 
 
-def needs_second_factor(user: Any) -> bool:
+def needs_second_factor(user: User) -> bool:
     return bool(settings.REQUIRE_STAFF_MFA) and counts_as_staff(user)
 
 
-def counts_as_staff(user: Any) -> bool:
+def counts_as_staff(user: AnyUser) -> bool:
     """Teaching assistants do, because they see grades."""
     if user.is_staff or user.is_superuser:
         return True
@@ -73,21 +75,21 @@ def select_class_staff() -> QuerySet[Any]:
     return enrolments
 
 
-def has_second_factor(user: Any) -> bool:
+def has_second_factor(user: AnyUser) -> bool:
     return bool(Authenticator.objects.filter(user=user, type=Authenticator.Type.TOTP).exists())
 
 
-def has_sso_login(user: Any) -> bool:
+def has_sso_login(user: AnyUser) -> bool:
     """Whether the account has an identity that counts as the school's login."""
     identities = domains.select_identities().filter(user=user)
     return any(domains.read_admission(identity.extra_data) for identity in identities)
 
 
-def has_lms_login(user: Any) -> bool:
+def has_lms_login(user: AnyUser) -> bool:
     return bool(import_string(settings.ACCOUNTS_HAS_LMS_LOGIN)(user))
 
 
-def explain_refused_password(user: Any) -> str:
+def explain_refused_password(user: AnyUser) -> str:
     """Empty if the password still has a use. A connected account refuses it, because a thief could
     otherwise connect their own school login too.
     """
@@ -100,7 +102,7 @@ def explain_refused_password(user: Any) -> str:
     return ""
 
 
-def hash_credentials(user: Any) -> str:
+def hash_credentials(user: User) -> str:
     """A personal token works while this stays the same. So it ends with the password, and one that
     a password may have created ends when the school's login becomes required.
     """

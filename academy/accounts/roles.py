@@ -14,6 +14,9 @@ from django.contrib.auth.management import create_permissions
 from django.contrib.auth.models import Group, Permission
 from django.utils.module_loading import import_string
 
+from academy.accounts.models import User
+from labs.users import AnyUser
+
 AUTHORS, INSTRUCTORS = "Authors", "Instructors"
 WRITES = {"lessons": ["view_lesson", "change_lesson", "publish_lesson", "view_lessonrevision"]}
 TEACHES = {
@@ -37,11 +40,11 @@ ROLES: dict[str, tuple[str, dict[str, list[str]]]] = {
 APPS = ("accounts", "classes", "lessons")
 
 
-def is_instructor(user: Any) -> bool:
+def is_instructor(user: AnyUser) -> bool:
     return bool(user.is_authenticated and user.is_active and user.is_staff)
 
 
-def of_own_classes(actor: Any, users: Any) -> Any:
+def of_own_classes(actor: AnyUser, users: Any) -> Any:
     """The users whom `actor` teaches, out of these: students of a class that `actor` instructs.
     Superusers see all.
     """
@@ -51,7 +54,7 @@ def of_own_classes(actor: Any, users: Any) -> Any:
     return users.filter(pk__in=enrolments.values("user"))
 
 
-def may_hand_out_reset_link(actor: Any, user: Any) -> bool:
+def may_hand_out_reset_link(actor: AnyUser, user: User) -> bool:
     """A password link is the account: handing one out for staff would hand out staff's rights, so
     only a superuser may.
     """

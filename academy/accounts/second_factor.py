@@ -4,12 +4,13 @@ It guards passwords and one-time logins. Single sign-on and the LMS apply the sc
 """
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, cast
 
 from allauth.core import context
 from allauth.mfa.adapter import DefaultMFAAdapter
 from allauth.mfa.base import views as base_views
 from allauth.mfa.base.forms import AuthenticateForm
+from allauth.mfa.models import Authenticator
 from allauth.mfa.recovery_codes import views as recovery_views
 from allauth.mfa.stages import AuthenticateStage
 from allauth.mfa.totp import views as totp_views
@@ -24,8 +25,10 @@ from django.views.decorators.cache import never_cache
 
 from academy.accounts import logins, lost_factors, policy, recent_login, redirects, session_length
 from academy.accounts.forms import Plain
+from academy.accounts.models import User
 from academy.accounts.views import ASKED_TO_STAY, step_aside
 from academy.brand.memory import get_site_name
+from labs.users import LoggedInRequest, require_user
 
 View = Callable[[HttpRequest], HttpResponse]
 WRONG_CODE = "This code is wrong or has been used. Wait for your app's next code, and try again."
@@ -101,20 +104,20 @@ def ask_for_code(request: HttpRequest) -> HttpResponse:
     return response
 
 
-def protect(view: View) -> View:
+def protect(view: Callable[[LoggedInRequest], HttpResponse]) -> View:
     """These pages show secrets, so even reading them needs a recent login."""
 
     @never_cache
     def guard(request: HttpRequest) -> HttpResponse:
         if getattr(request.user, "is_guest", False):
             return redirect("account_signup")
-        return recent_login.ask_for_login(request) or view(request)
+        return recent_login.ask_for_login(request) or view(cast(LoggedInRequest, request))
 
     return guard
 
 
 @protect
-def show_status(request: HttpRequest) -> HttpResponse:
+def show_status(request: LoggedInRequest) -> HttpResponse:
     page = {"is_required": policy.needs_second_factor(request.user)}
     response: HttpResponse = base_views.IndexView.as_view(extra_context=page)(request)
     return response
@@ -125,18 +128,18 @@ class SetUpView(totp_views.ActivateTOTPView):
         try:
             super().form_valid(form)
         except IntegrityError:  # a double click, or another session that was faster
-            if not has_secret(self.request.user, form.secret):
+            if not has_secret(require_user(self.request.user), form.secret):
                 return redirect("mfa_index")
         self.request.session[logins.GAVE_CODE] = True
         return redirect_to_codes(self.request)
 
 
-def has_secret(user: Any, secret: str) -> bool:
-    return bool(user.authenticator_set.filter(data__secret=secret).exists())
+def has_secret(user: User, secret: str) -> bool:
+    return bool(Authenticator.objects.filter(user=user, data__secret=secret).exists())
 
 
 @protect
-def set_up(request: HttpRequest) -> HttpResponse:
+def set_up(request: LoggedInRequest) -> HttpResponse:
     if policy.has_second_factor(request.user):
         return redirect_to_codes(request)
     page = {"is_held": policy.find_hold(request.user, request.session) is not None}
@@ -150,7 +153,7 @@ def redirect_to_codes(request: HttpRequest) -> HttpResponse:
 
 
 @protect
-def turn_off(request: HttpRequest) -> HttpResponse:
+def turn_off(request: LoggedInRequest) -> HttpResponse:
     if request.method == "POST" and policy.has_second_factor(request.user):
         totp_views.deactivate_totp(request)
         request.session.pop(logins.GAVE_CODE, None)
@@ -158,7 +161,7 @@ def turn_off(request: HttpRequest) -> HttpResponse:
 
 
 @protect
-def show_recovery_codes(request: HttpRequest) -> HttpResponse:
+def show_recovery_codes(request: LoggedInRequest) -> HttpResponse:
     """A POST replaces them."""
     if not policy.has_second_factor(request.user):
         return redirect("mfa_index")

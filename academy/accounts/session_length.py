@@ -14,6 +14,8 @@ from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
 from academy.accounts import logins, policy, recent_login, redirects
+from academy.accounts.models import User
+from labs.users import AnyUser
 
 STAYS, RENEW_AT = "stays_logged_in", "renew_at"
 IDLE_S = 8 * 3600
@@ -21,7 +23,7 @@ IDLE_S = 8 * 3600
 RENEW_STAFF_S, RENEW_OTHERS_S = 300, 3600
 
 
-def begin(request: HttpRequest, user: Any, **signal: Any) -> None:
+def begin(request: HttpRequest, user: User, **signal: Any) -> None:
     """Receives `user_logged_in`."""
     request.session.pop(STAYS, None)
     renew(request, user)
@@ -37,9 +39,10 @@ def note_activity(request: HttpRequest) -> None:
             request.session.save()
 
 
-def renew(request: HttpRequest, user: Any) -> None:
+def renew(request: HttpRequest, user: AnyUser) -> None:
     session, now = request.session, int(time.time())
-    if not (session.get(STAYS) or user.is_guest) and policy.counts_as_staff(user):
+    has_account = user.is_authenticated and not user.is_guest
+    if has_account and not session.get(STAYS) and policy.counts_as_staff(user):
         session.update({logins.IDLE_ENDS_AT: now + IDLE_S, RENEW_AT: now + RENEW_STAFF_S})
     else:
         session.pop(logins.IDLE_ENDS_AT, None)

@@ -76,7 +76,7 @@ def set_password(request: HttpRequest) -> HttpResponseBase:
     """A password can confirm a login, so an old session must not give itself one. A new site's
     first instructor has no other login to repeat.
     """
-    user: Any = request.user
+    user = request.user
     is_connected = user.pk and (policy.has_sso_login(user) or policy.has_lms_login(user))
     question = recent_login.ask_for_login(request) if is_connected else None
     return question or account_holders_only(request, allauth_views.password_set)

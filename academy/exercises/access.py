@@ -15,6 +15,7 @@ from academy.quizzes.pages.attempts import asks
 from academy.quizzes.pages.drafts import item_of
 from labs.exercises import registry
 from labs.exercises.definition import Exercise
+from labs.users import AnyUser
 from lessons.access.rights import may_write
 
 View = Callable[..., HttpResponse]
@@ -46,7 +47,7 @@ def in_workspace(view: View) -> View:
     return found
 
 
-def may_read_solutions(user: Any) -> bool:
+def may_read_solutions(user: AnyUser) -> bool:
     """Authors and instructors; assistants unless they are students of another class."""
     if may_write(user) or may_open_classes(user):
         return True

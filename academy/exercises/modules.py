@@ -17,6 +17,7 @@ from django.db.models.fields.json import KT
 from django.db.models.functions import Left, Length
 from django.utils import timezone
 
+from academy.accounts.models import User
 from academy.exercises.models import StoredModule, Submission, Version
 from academy.judging.requests import lock_user
 from academy.quizzes.models import Attempt, AttemptItem, ResponseEvent
@@ -36,7 +37,7 @@ def is_accepted(exercise: Exercise) -> bool:
     return "go" in starters.languages(exercise)
 
 
-def store(user: Any, module: Module) -> None:
+def store(user: User, module: Module) -> None:
     """Raises Refused."""
     data, own = zlib.compress(module.data, 3), StoredModule.objects.filter(user=user)
     with transaction.atomic():
@@ -44,7 +45,7 @@ def store(user: Any, module: Module) -> None:
         if own.filter(digest=module.digest).update(uploaded_at=timezone.now()):
             return
         old = own.exclude(pk__in=own.order_by("-uploaded_at").values("pk")[: RECENT - 1])
-        old.exclude(digest__in=list_needed(user)).delete()
+        old.exclude(digest__in=list_needed(user.pk)).delete()
         used = own.aggregate(size=Sum(Length("data"), default=0))["size"]
         if used + len(data) > STORED_BYTES_MAX:
             raise Refused(
@@ -54,13 +55,13 @@ def store(user: Any, module: Module) -> None:
         StoredModule.objects.create(user=user, digest=module.digest, data=data)
 
 
-def list_needed(user: Any) -> set[str]:
+def list_needed(user_id: int) -> set[str]:
     """The modules in answers, in the queue, and in the newest version of each workspace."""
-    versions = Version.objects.filter(user=user).order_by("slug", "item_id", "-saved_at")
+    versions = Version.objects.filter(user=user_id).order_by("slug", "item_id", "-saved_at")
     return (
-        list_answered(Attempt.objects.filter(user=user))
+        list_answered(Attempt.objects.filter(user=user_id))
         | find_named(versions.distinct("slug", "item_id"), "source")
-        | find_named(Submission.unfinished().filter(user=user), "source")
+        | find_named(Submission.unfinished().filter(user=user_id), "source")
     )
 
 
@@ -79,7 +80,7 @@ def find_named(rows: QuerySet[Any], source: Any) -> set[str]:
     return {find_module(head) for head in heads if head} - {""}
 
 
-def is_missing(user: Any, source: str) -> bool:
+def is_missing(user: User, source: str) -> bool:
     digest = find_module(source)
     return bool(digest) and not StoredModule.objects.filter(user=user, digest=digest).exists()
 

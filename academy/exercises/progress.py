@@ -14,6 +14,7 @@ from academy.quizzes.models import Attempt
 from labs.exercises import registry
 from labs.exercises.definition import Exercise, Tier
 from labs.queries import compile_once
+from labs.users import AnyUser
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -58,7 +59,7 @@ class ExerciseProgress:
         return "Started" if self.begun else ""
 
 
-def standings(user: Any) -> dict[str, ExerciseProgress]:
+def standings(user: AnyUser) -> dict[str, ExerciseProgress]:
     """By slug: the exercises in their order, then the bugs."""
     begun, reached = set(_list_begun(user.pk)), _list_achievements(user.pk)
     return {

@@ -22,6 +22,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST, require_safe
 
+from academy.accounts.models import User
 from academy.exercises import actions, stories, tokens, uploads
 from academy.exercises.access import View, exercise_or_404
 from academy.exercises.models import Submission, Token
@@ -33,6 +34,7 @@ from academy.quizzes.rooms import writers
 from academy.site.refusals import Refused
 from labs.exercises import registry, report
 from labs.exercises.verdicts import ExerciseVerdict
+from labs.users import LoggedInRequest
 from lessons.content.route_lines import Line
 from lessons.item_bank.task_quizzes import name_quiz
 
@@ -65,7 +67,7 @@ def with_token(view: View) -> View:
 
 @require_POST
 @with_token
-def hand_in(request: HttpRequest, slug: str) -> HttpResponse:
+def hand_in(request: LoggedInRequest, slug: str) -> HttpResponse:
     """Fields: `files`, and `to` if it could go to more than one question of an exam."""
     workspace = Workspace(user=request.user, exercise=exercise_or_404(slug))
     source = uploads.read_code(request, workspace)
@@ -79,7 +81,7 @@ def hand_in(request: HttpRequest, slug: str) -> HttpResponse:
     return JsonResponse({"text": text, "path": reverse("quizzes:attempt", args=[item.attempt_id])})
 
 
-def find_item(user: Any, slug: str, wanted: str) -> AttemptItem | None:
+def find_item(user: User, slug: str, wanted: str) -> AttemptItem | None:
     """None for practice. Naming a class whose homework it is means that too. Raises Refused."""
     running = Attempt.objects.filter(user=user, state=State.IN_PROGRESS).exclude(school_class=None)
     items = AttemptItem.objects.filter(attempt__in=running, dealt__program=slug).order_by("pk")
@@ -123,7 +125,7 @@ def may_read_verdicts(request: HttpRequest) -> bool:
 
 @require_safe
 @with_token
-def read_verdict(request: HttpRequest, slug: str, id: uuid.UUID) -> HttpResponse:
+def read_verdict(request: LoggedInRequest, slug: str, id: uuid.UUID) -> HttpResponse:
     """The progress of a practice run, and at last its report with `outcome`."""
     if not may_read_verdicts(request):
         return JsonResponse({"text": "This token may not read verdicts."}, status=403)

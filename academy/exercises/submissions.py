@@ -16,6 +16,7 @@ from academy.site.seeds import derive_seed
 from labs.exercises.judge import SOURCE_SEEDS
 from labs.live import sandbox_workers
 from labs.runs import recordings
+from labs.users import require_user
 from lessons.content.route_lines import Line
 from lessons.item_bank.task_quizzes import name_quiz
 from lessons.questions.model import Question
@@ -29,7 +30,7 @@ def submit(workspace: Workspace, kind: str, **fields: Any) -> Submission:
     """New code replaces the code of its workspace in the queue. Raises Refused."""
     if not sandbox_workers.status():
         raise Refused("The sandbox is not ready, so nothing can run now. Your code is saved.")
-    user = workspace.user
+    user = require_user(workspace.user)
     requests.lock_user(user.pk)
     if kind != Submission.Kind.SCHEDULE:
         requests.cancel(workspace.submissions.exclude(kind=Submission.Kind.SCHEDULE))

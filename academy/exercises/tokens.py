@@ -5,7 +5,6 @@ changes, the account is switched off, or the school's login becomes required.
 """
 
 from collections.abc import Collection, Iterable
-from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -16,18 +15,20 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
+from academy.accounts.models import User
 from academy.accounts.policy import hash_credentials
 from academy.classes import codes
 from academy.exercises.models import Token
 from academy.judging.requests import lock_user
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 PREFIX = "academy_"  # by which logs mask it, and scanners for secrets find it
 TOKENS_MAX = 10  # of one user
 NAME_LENGTH_MAX = 60
 
 
-def list_valid(user: Any) -> QuerySet[Token]:
+def list_valid(user: User) -> QuerySet[Token]:
     return Token.objects.filter(user=user, session_hash=hash_credentials(user))
 
 
@@ -37,7 +38,7 @@ def list_digests(users: Collection[int]) -> Iterable[tuple[int, str]]:
 
 
 @transaction.atomic
-def create(user: Any, name: str, *, reads_practice: bool = False) -> str:
+def create(user: User, name: str, *, reads_practice: bool = False) -> str:
     """The secret of a new token. Raises Refused."""
     if user.is_guest:
         raise Refused("A guest cannot have a token. Sign up first.")
@@ -69,7 +70,7 @@ def find(request: HttpRequest) -> Token | None:
 @never_cache
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest) -> HttpResponse:
+def page(request: LoggedInRequest) -> HttpResponse:
     """A new secret is in this one response, since a redirect would have to store it."""
     secret = refusal = ""
     if request.method == "POST":
@@ -84,7 +85,7 @@ def page(request: HttpRequest) -> HttpResponse:
 
 @login_required
 @require_POST
-def revoke(request: HttpRequest, pk: int) -> HttpResponse:
+def revoke(request: LoggedInRequest, pk: int) -> HttpResponse:
     token = get_object_or_404(Token, pk=pk, user=request.user.pk)
     token.delete()
     messages.success(request, f"“{token.name}” no longer works.")

@@ -1,12 +1,12 @@
 """Code that arrives as files, from the exercise's page or from `exercise submit`."""
 
 from contextlib import suppress
-from typing import Any
 
 from allauth.core import ratelimit
 from django.http import HttpRequest
 from redis.exceptions import RedisError
 
+from academy.accounts.models import User
 from academy.exercises import modules, tokens, versions
 from academy.exercises.models import Version
 from academy.exercises.workspaces import Workspace
@@ -14,18 +14,19 @@ from academy.site.refusals import Refused
 from labs.exercises import program_files
 from labs.exercises.stdin_programs import explain_stdin_program, find_stdin_line
 from labs.sandbox.student.protocol import sanitized
+from labs.users import AnyUser, require_user
 from lessons.questions.programs import name_module
 
 NEEDS_AN_ACCOUNT = "Log in or sign up to upload a module."
 TOO_OFTEN = "You have sent files too often. Wait a while."
 
 
-def has_account(request: HttpRequest, user: Any) -> bool:
+def has_account(request: HttpRequest, user: AnyUser) -> bool:
     """For `uploaders.UPLOADERS`, as is `has_token`. One person can be many guests."""
     return bool(user.is_authenticated and not user.is_guest)
 
 
-def has_token(request: HttpRequest, user: Any) -> bool:
+def has_token(request: HttpRequest, user: User) -> bool:
     return tokens.find(request) is not None
 
 
@@ -54,7 +55,7 @@ def read_code(request: HttpRequest, workspace: Workspace) -> str:
         raise Refused("This exercise takes only Python.")
     if not has_account(request, workspace.user):
         raise Refused(NEEDS_AN_ACCOUNT)
-    modules.store(workspace.user, module)
+    modules.store(require_user(workspace.user), module)
     return name_module(module) + source
 
 

@@ -25,6 +25,7 @@ from academy.quizzes.pages import presentation
 from academy.site.refusals import Refused
 from academy.web.save_order import OVERTAKEN, UNORDERED, SaveOrder
 from labs import clock
+from labs.users import require_user
 
 VERSIONS_MAX = 100  # in one workspace
 RECENT = 20  # versions that stay, whatever their kind
@@ -67,7 +68,7 @@ def restore(workspace: Workspace, id: str) -> Version:
         source = workspace.history.get(pk=id).source if id else workspace.exercise.starter.text
     except (Version.DoesNotExist, ValidationError) as error:
         raise Refused("This version is no longer stored.") from error
-    if modules.is_missing(workspace.user, source):
+    if modules.is_missing(require_user(workspace.user), source):
         raise Refused(modules.GONE)
     return save(workspace, source, Kind.RESTORED)
 
@@ -81,7 +82,7 @@ def as_answer(item: AttemptItem, source: str) -> lifecycle.Sent:
 def keep(
     workspace: Workspace, source: str, kind: str, base: str = "", order: SaveOrder = UNORDERED
 ) -> Version:
-    lock_user(workspace.user.pk)
+    lock_user(require_user(workspace.user).pk)
     if order.is_overtaken():
         raise Refused(OVERTAKEN)
     newest = workspace.versions.first()

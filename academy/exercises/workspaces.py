@@ -12,6 +12,7 @@ from academy.quizzes.models.attempts import has_result_out
 from labs.exercises import registry
 from labs.exercises.definition import Exercise
 from labs.exercises.planted import Bug
+from labs.users import AnyUser
 
 # Work in the attempts of earlier assignments counts on the track too, unlike work in a quiz.
 ON_TRACK = Q(item=None) | Q(item__attempt__quiz__task__gt="")
@@ -19,7 +20,7 @@ ON_TRACK = Q(item=None) | Q(item__attempt__quiz__task__gt="")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Workspace:
-    user: Any  # may be anonymous, and then has no rows
+    user: AnyUser  # may be anonymous, and then has no rows
     exercise: Exercise
     item: AttemptItem | None = None
 

@@ -4,7 +4,6 @@ or delete only that version.
 
 import uuid
 from datetime import timedelta
-from typing import Any
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -14,6 +13,7 @@ from django.utils import timezone
 from academy.accounts.models import User
 from academy.form_drafts.models import FormDraft
 from academy.site.refusals import Refused
+from labs.users import AnyUser
 
 DRAFTS_MAX = 1000  # of one author
 KEPT_FOR = timedelta(days=180)
@@ -28,12 +28,12 @@ class Conflict(Exception):
         self.draft = draft
 
 
-def drafts_of(author: Any) -> QuerySet[FormDraft]:
+def drafts_of(author: AnyUser) -> QuerySet[FormDraft]:
     return FormDraft.objects.filter(author=author.pk)
 
 
 @transaction.atomic
-def save(author: Any, key: str, content: str, version: str) -> str:
+def save(author: User, key: str, content: str, version: str) -> str:
     """Returns the new version. Empty content deletes the draft, whose version is then "".
     Raises Conflict or Refused.
     """

@@ -1,7 +1,5 @@
 """The requests of `static/js/drafts/draft.js`."""
 
-from typing import Any
-
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, JsonResponse
 from django.middleware.csrf import get_token
@@ -12,6 +10,7 @@ from academy.classes.models import Membership, Role
 from academy.form_drafts import store
 from academy.form_drafts.models import KEY_MAX
 from academy.site.refusals import Refused
+from labs.users import AnyUser, require_user
 
 CONTENT_MAX = 200_000
 
@@ -23,7 +22,7 @@ def session(request: HttpRequest) -> JsonResponse:
     return JsonResponse({"user": request.user.pk, "csrf": get_token(request)})
 
 
-def is_staff_anywhere(user: Any) -> bool:
+def is_staff_anywhere(user: AnyUser) -> bool:
     teaching = Membership.objects.filter(user=user.pk).exclude(role=Role.STUDENT)
     return bool(user.is_authenticated and (user.is_staff or teaching.exists()))
 
@@ -41,7 +40,9 @@ def save(request: HttpRequest) -> JsonResponse:
             raise Refused("The request does not name a form. Reload the page.")
         if len(content) > CONTENT_MAX:
             raise Refused(f"A form can keep up to {CONTENT_MAX:,} characters.")
-        return JsonResponse({"version": store.save(request.user, key, content, version)})
+        return JsonResponse(
+            {"version": store.save(require_user(request.user), key, content, version)}
+        )
     except store.Conflict as conflict:
         theirs = {"version": conflict.draft.version, "content": conflict.draft.content}
         return JsonResponse(theirs, status=409)

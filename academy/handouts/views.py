@@ -1,6 +1,6 @@
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.gzip import gzip_page
@@ -14,6 +14,7 @@ from academy.planning.class_reader import ClassReader
 from academy.runtime.site_address import is_loopback, read_host
 from academy.web.parameters import to_non_negative_int
 from academy.web.public_address import build_public_url
+from labs.users import LoggedInRequest
 from lessons.access import readers
 from lessons.course.outlines import load_shape
 
@@ -22,7 +23,7 @@ from lessons.course.outlines import load_shape
 @login_required
 @require_safe
 @never_cache
-def show_handout(request: HttpRequest, number: str) -> HttpResponse:
+def show_handout(request: LoggedInRequest, number: str) -> HttpResponse:
     """Shows the `?page=`, the planned pages or `?pages=all`, as the `?class=` may see them."""
     reader = ClassReader(find_class(request))
     lesson = readers.find_readable(request.user, number)
@@ -53,7 +54,7 @@ def show_handout(request: HttpRequest, number: str) -> HttpResponse:
     return render(request, "handouts/handout.html", context)
 
 
-def find_class(request: HttpRequest) -> SchoolClass | None:
+def find_class(request: LoggedInRequest) -> SchoolClass | None:
     """Checks that the user teaches it. The site's staff can also print the public course."""
     if request.GET.get("class"):
         return require_staff(request, to_non_negative_int(request.GET["class"]))[0]

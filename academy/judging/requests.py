@@ -7,6 +7,7 @@ from django.contrib.auth import get_user_model
 from django.db import transaction
 from django.db.models import QuerySet
 
+from academy.accounts.models import User
 from academy.jobs.queue import KINDS
 from academy.judging.models import OPEN, State
 from academy.quizzes.attempts import locks
@@ -34,7 +35,7 @@ def enqueue(request: Any, **order: Any) -> None:
     KINDS[request.job_kind].enqueue(request.pk, user=request.user_id, **order)
 
 
-def check_limits(model: Any, user: Any) -> None:
+def check_limits(model: Any, user: User) -> None:
     asked: QuerySet[Any] = model.objects.exclude(kind=MARK)
     waiting = asked.filter(state__in=OPEN)
     if waiting.filter(user=user).count() >= OPEN_PER_USER_MAX:

@@ -25,6 +25,7 @@ from academy.planning.terms import WEEK, Entry, Term, TermWeek, has_weekly_work
 from academy.quizzes.models.schedules import QuizSchedule
 from academy.quizzes.schedules import policy
 from labs.queries import compile_once
+from labs.users import require_user
 
 GRADED_NEXT_MAX = 2
 UNFOLDED_MAX = 8  # in a longer list, lessons start folded
@@ -211,7 +212,7 @@ class Agenda:
         schedules = _list_schedules(self.school_class)
         for schedule in schedules:
             schedule.school_class = self.school_class
-        rules = policy.of_quizzes(schedules, self.path.user.pk) if schedules else {}
+        rules = policy.of_quizzes(schedules, require_user(self.path.user).pk) if schedules else {}
         return [
             Entry(
                 item=Item(kind=one.quiz.line.kind, name=one.quiz.line.name),

@@ -4,6 +4,7 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 
+from academy.accounts.models import User
 from academy.learning import plan_route
 from academy.learning.models import RouteChoice
 from academy.site.views import YEAR_SECONDS
@@ -28,7 +29,7 @@ def store_choice(
         )
 
 
-def adopt_cookie(request: HttpRequest | None, user: Any, **kwargs: Any) -> None:
+def adopt_cookie(request: HttpRequest | None, user: User, **kwargs: Any) -> None:
     """A visitor who becomes a guest or logs in keeps their route, unless the account has one."""
     slug = request.COOKIES.get(COOKIE, "") if request else ""
     if slug in list_routes():

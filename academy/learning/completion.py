@@ -55,8 +55,10 @@ class Times:
         self.by_part = by_part
         self.by_user: dict[int, dict[Any, datetime]] = {}
 
-    def __getitem__(self, user: int) -> dict[Any, datetime]:
-        """By what was done."""
+    def __getitem__(self, user: int | None) -> dict[Any, datetime]:
+        """By what was done. None, the key of an anonymous visitor, has done nothing."""
+        if user is None:
+            return {}
         if user not in self.by_user:
             self.by_user[user] = {
                 part: to_datetime(seconds[user])

@@ -44,6 +44,7 @@ from academy.quizzes.pages import available_quizzes
 from academy.quizzes.schedules import policy
 from labs.places import Place
 from labs.queries import compile_once, take_first
+from labs.users import AnyUser
 from lessons.access import readers
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
@@ -106,7 +107,7 @@ def _list_choices(user: int) -> QuerySet[RouteChoice]:
 class Path:
     """Of one student or visitor, for one request. Everything is read when first needed."""
 
-    def __init__(self, user: Any, cookie: str = "", bookmark: str = "") -> None:
+    def __init__(self, user: AnyUser, cookie: str = "", bookmark: str = "") -> None:
         self.user = user
         self.user_id: Any = user.pk  # a request's user is a lazy object, which is slow to ask
         self.cookie = cookie

@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
-from typing import Any
 
 from academy.learning.completion import Completion
 from academy.quizzes.marking import mastery
 from academy.quizzes.marking.mastery import Mastery, Result
 from labs.pages.cards import listings
+from labs.users import AnyUser
 from lessons.item_bank import public_questions
 
 FULL = Decimal(1)
@@ -19,7 +19,7 @@ FULL = Decimal(1)
 class Results:
     """Of one student, read when first needed. A visitor has none."""
 
-    user: Any
+    user: AnyUser
 
     @cached_property
     def answers(self) -> list[Result]:

@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 
+from academy.accounts.models import User
 from academy.learning import review_schedule
 from academy.learning.results import Results
 from academy.learning.review_schedule import QUESTIONS_MAX, Candidate, Due
@@ -23,6 +24,7 @@ from academy.quizzes.pages.presentation import Row
 from academy.quizzes.schedules import policy, visibility
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
+from labs.users import AnyUser
 from lessons.access.snapshots import read_once, use_snapshot
 from lessons.concepts import own_concepts
 from lessons.course import outlines
@@ -58,7 +60,7 @@ def _list_running(user: int) -> QuerySet[Attempt]:
     return select_reviews(user).filter(state=State.IN_PROGRESS)[:1]
 
 
-def find_running(user: Any) -> Attempt | None:
+def find_running(user: AnyUser) -> Attempt | None:
     return take_first(_list_running(user.pk))
 
 
@@ -82,7 +84,7 @@ def offer(results: Results) -> Offer:
     return Offer(next_on=drawn[0].day if drawn else None, early=early[:QUESTIONS_MAX])
 
 
-def find_topics(user: Any, since: datetime) -> set[str]:
+def find_topics(user: AnyUser, since: datetime) -> set[str]:
     rows = _list_reviewed(user.pk, since)
     return {topic for uid, concepts in rows for topic in review_schedule.list_topics(uid, concepts)}
 
@@ -119,19 +121,19 @@ def list_pages_read(results: Results) -> set[str]:
 
 
 @read_once
-def list_reviewable(user: Any) -> list[PublicQuestion]:
+def list_reviewable(user: AnyUser) -> list[PublicQuestion]:
     """The questions that a review may ask now."""
     quick = set(filter(registry.is_quick, registry.types()))
     public = [question for question in selection.list_public(user) if question.type in quick]
     return visibility.list_reviewable(user, public)
 
 
-def keep_reviewable(user: Any, uids: Iterable[str]) -> list[str]:
+def keep_reviewable(user: AnyUser, uids: Iterable[str]) -> list[str]:
     reviewable = {question.uid for question in list_reviewable(user)}
     return [uid for uid in uids if uid in reviewable]
 
 
-def begin(user: Any, early: bool = False) -> Attempt:
+def begin(user: User, early: bool = False) -> Attempt:
     """The review in progress, else a new one. If nothing is due, an `early` review asks what will
     be due first. Raises Refused.
     """
@@ -145,7 +147,7 @@ def begin(user: Any, early: bool = False) -> Attempt:
 
 
 def ask_questions(
-    user: Any, uids: Sequence[str], is_retry: bool = False, final_of: str = ""
+    user: User, uids: Sequence[str], is_retry: bool = False, final_of: str = ""
 ) -> Attempt:
     """Raises Refused."""
     rows = Question.objects.select_related("current__question").in_bulk(uids, field_name="uid")
@@ -177,7 +179,7 @@ def begin_retry(attempt: Attempt) -> Attempt:
     return replace_running(attempt.user, wrong, is_retry=True)
 
 
-def replace_running(user: Any, uids: Sequence[str], is_retry: bool = False) -> Attempt:
+def replace_running(user: User, uids: Sequence[str], is_retry: bool = False) -> Attempt:
     """A review of these questions. A student has one review at a time, so it replaces one without
     answers. Raises Refused.
     """

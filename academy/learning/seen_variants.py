@@ -2,11 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator
-from typing import Any
 
 from django.contrib.auth.models import AnonymousUser
 from django.db.models import F
 
+from academy.accounts.models import User
 from academy.quizzes.inline.questions import list_questions
 from academy.quizzes.models import AttemptItem
 from lessons.content.quiz_display import Display
@@ -14,7 +14,7 @@ from lessons.item_bank import dealing, variant_picks
 from lessons.models import PreparedVariant, Quiz
 
 
-def list_seen_variants(user: Any, uids: Collection[str]) -> dealing.Used:
+def list_seen_variants(user: User, uids: Collection[str]) -> dealing.Used:
     items = (
         AttemptItem.objects.filter(attempt__user=user, question_version__question__uid__in=uids)
         .annotate(uid=F("question_version__question__uid"))
@@ -28,7 +28,7 @@ def list_seen_variants(user: Any, uids: Collection[str]) -> dealing.Used:
     return seen
 
 
-def list_page_variants(user: Any, uids: Collection[str]) -> Iterator[tuple[str, str]]:
+def list_page_variants(user: User, uids: Collection[str]) -> Iterator[tuple[str, str]]:
     """A page stores nothing before the first check, yet a puzzle can be played to its end there.
     So these are derived again, for the student and for the visitor who they were before login.
     """

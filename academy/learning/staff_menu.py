@@ -6,7 +6,6 @@ enrolments that a page loads for its route anyway, so it costs a student no quer
 
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any
 
 from django.http import HttpRequest
 
@@ -18,6 +17,7 @@ from academy.planning.class_reader import ClassReader
 from academy.planning.reach import describe_reach
 from academy.planning.skipping import find_skip
 from academy.planning.terms import Term, TermWeek, has_weekly_work, load_shared_term, select_section
+from labs.users import AnyUser
 from lessons.access import rights
 from lessons.content.pages import Page
 from lessons.course.outlines import load_shape
@@ -62,7 +62,7 @@ def find_lesson_path(request: HttpRequest) -> Path:
 
 @dataclass(frozen=True, kw_only=True)
 class StaffMenu:
-    user: Any
+    user: AnyUser
     classes: list[SchoolClass]
     school_class: SchoolClass | None
     lesson: Lesson

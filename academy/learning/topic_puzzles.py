@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from academy.quizzes.inline.questions import list_pools
 from academy.quizzes.schedules.visibility import find_hidden
+from labs.users import AnyUser
 from lessons.concepts.topic_contents import TopicContents
 from lessons.content.quiz_display import Display
 from lessons.course import embeds
@@ -23,7 +24,7 @@ class Puzzle:
     lesson: str  # the number under which readers find it
 
 
-def list_puzzles(contents: TopicContents, user: Any) -> list[Puzzle]:
+def list_puzzles(contents: TopicContents, user: AnyUser) -> list[Puzzle]:
     """Each leads to its place in a page, or else to a quiz that asks it."""
     uids = {row.uid for row in contents.own_questions if registry.type_of(row.type).is_puzzle}
     uids -= find_hidden(user, uids)

@@ -5,12 +5,13 @@ one. Nothing stores its topic: a review is about a topic if all of its questions
 """
 
 from collections.abc import Collection, Sequence
-from typing import Any
 
+from academy.accounts.models import User
 from academy.learning import review_schedule, reviews
 from academy.learning.results import Results
 from academy.learning.review_schedule import Candidate
 from academy.quizzes.models import Attempt
+from labs.users import AnyUser
 from lessons.concepts.published_concepts import load_readable_concepts
 from lessons.concepts.topic_contents import TopicContents
 from lessons.content.topics import Topic, list_topics
@@ -36,7 +37,7 @@ def draw_questions(contents: TopicContents, results: Results) -> list[str]:
     return review_schedule.draw_in_turns(slugs, candidates, results.answers)[:QUESTIONS_MAX]
 
 
-def find_running(user: Any, topic: Topic) -> Attempt | None:
+def find_running(user: AnyUser, topic: Topic) -> Attempt | None:
     """The student's review in progress, if it is about this topic and they have begun to answer."""
     running = reviews.find_running(user) if user.is_authenticated else None
     if running is None:
@@ -46,7 +47,7 @@ def find_running(user: Any, topic: Topic) -> Attempt | None:
     return running if is_begun and all(topic.is_about(slugs) for slugs, _ in items) else None
 
 
-def find_common_topic(user: Any, asked: Sequence[Collection[str]]) -> Topic | None:
+def find_common_topic(user: User, asked: Sequence[Collection[str]]) -> Topic | None:
     """The first topic that the user can open and all questions are about, given their concepts."""
     common = (topic for topic in list_topics() if asked and all(map(topic.is_about, asked)))
     return next((topic for topic in common if load_readable_concepts(user, topic.concepts)), None)

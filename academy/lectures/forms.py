@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.utils.timesince import timesince
 
+from academy.accounts.models import User
 from academy.lectures.presenting import Choice
 from labs.engine.definition import Lab
 from labs.models import Run
@@ -26,7 +27,7 @@ class PresentForm(forms.Form):
         label="Run or incident", widget=forms.Select, error_messages={"required": UNKNOWN}
     )
 
-    def __init__(self, user: Any, data: Any = None) -> None:
+    def __init__(self, user: User, data: Any = None) -> None:
         super().__init__(data)
         self.labs = labs = {lab.slug: lab for lab in known_labs.listed()}
         own = Run.objects.filter(owner=user, lab__in=labs, share_key=None).order_by("-used_at")

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse, QueryDict
+from django.http import HttpResponse, QueryDict
 from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
@@ -18,6 +18,7 @@ from academy.lectures.slides import Slide
 from academy.lectures.solution_warnings import list_warnings
 from academy.question_bank import tryouts
 from academy.quizzes.schedules.graded_questions import find_graded_questions, name_assessments
+from labs.users import LoggedInRequest
 from lessons.content.blocks import FigureBlock
 from lessons.course import embeds
 from lessons.item_bank import question_store
@@ -26,7 +27,7 @@ from lessons.item_bank import question_store
 @login_required
 @require_GET
 @never_cache
-def show_notes(request: HttpRequest, pk: int) -> HttpResponse:
+def show_notes(request: LoggedInRequest, pk: int) -> HttpResponse:
     school_class = require_staff_member_of_open_class(request, pk)
     lecture = presenting.lecture_of(pk)
     context = {"class": school_class, "lecture": lecture, **describe_votes(school_class)}

@@ -1,11 +1,11 @@
 """Chooses the question of a poll, by its id or by a draw."""
 
 from itertools import filterfalse
-from typing import Any
 
 from django import forms
 from django.db.models import Q
 
+from academy.accounts.models import User
 from academy.question_bank import filters
 from academy.quizzes.schedules.visibility import is_kept_for_exam
 from lessons.item_bank import selection
@@ -28,7 +28,7 @@ class PollForm(filters.CriteriaForm):
     type = forms.ChoiceField(required=False, choices=list_quick_types)
     uid = forms.CharField(required=False, widget=forms.HiddenInput)
 
-    def choose_question(self, presenter: Any, last_version_id: int | None) -> Question:
+    def choose_question(self, presenter: User, last_version_id: int | None) -> Question:
         """Avoids the last one if there is another. Raises ValidationError."""
         if not self.is_valid():
             raise forms.ValidationError(NONE_FITS)

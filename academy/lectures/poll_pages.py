@@ -3,8 +3,6 @@
 from contextlib import suppress
 from typing import Any
 
-from django.http import HttpRequest
-
 from academy.classes.access import STAFF, Access
 from academy.classes.gates import require_member
 from academy.classes.models import SchoolClass
@@ -16,6 +14,7 @@ from academy.question_bank.tryouts import Tryout
 from academy.quizzes.inline.questions import load_readable
 from academy.quizzes.schedules.visibility import is_kept_for_exam
 from labs.engine.errors import LabError
+from labs.users import LoggedInRequest
 from lessons.models import QuestionVersion
 from lessons.questions import registry
 from lessons.questions.model import Item, Question
@@ -42,7 +41,7 @@ MOVES = {
 }
 
 
-def describe_poll(request: HttpRequest, pk: int) -> dict[str, Any]:
+def describe_poll(request: LoggedInRequest, pk: int) -> dict[str, Any]:
     """The template gets feedback and the key only once the answer is revealed."""
     school_class, may = require_member(request, pk)
     poll, is_staff = poll_store.load_poll(pk), may.role in STAFF

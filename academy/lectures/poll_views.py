@@ -5,7 +5,7 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
@@ -16,6 +16,7 @@ from academy.lectures.poll_forms import PollForm
 from academy.lectures.poll_pages import describe_poll, may_vote, open_poll
 from academy.question_bank import tryouts
 from labs.engine.errors import LabError
+from labs.users import LoggedInRequest
 from lessons.questions.positions import Places
 
 TOO_LATE = "Your answer came too late: that vote no longer takes answers."
@@ -25,7 +26,7 @@ VOTE_LENGTH_MAX = 10_000
 @login_required
 @require_GET
 @never_cache
-def show_poll(request: HttpRequest, pk: int) -> HttpResponse:
+def show_poll(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Answers 204 if the page already shows this `state`, so that nothing typed is lost."""
     context = describe_poll(request, pk)
     if request.GET.get("state") == context["state"]:
@@ -35,7 +36,7 @@ def show_poll(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def draw_question(request: HttpRequest, pk: int) -> HttpResponse:
+def draw_question(request: LoggedInRequest, pk: int) -> HttpResponse:
     """The bank's page posts here too, and goes on to the lecture."""
     require_staff_member_of_open_class(request, pk)
     last, refusal = poll_store.load_poll(pk), ""
@@ -57,7 +58,7 @@ def draw_question(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def ask_unplanned(request: HttpRequest, pk: int) -> HttpResponse:
+def ask_unplanned(request: LoggedInRequest, pk: int) -> HttpResponse:
     require_staff_member_of_open_class(request, pk)
     poll_store.ask_unplanned(pk, resumes="resumes" in request.POST)
     return render_poll(request, pk)
@@ -65,7 +66,7 @@ def ask_unplanned(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def advance_poll(request: HttpRequest, pk: int) -> HttpResponse:
+def advance_poll(request: LoggedInRequest, pk: int) -> HttpResponse:
     """A move `from` a stage that is over does nothing, so a double click goes no further."""
     require_staff_member_of_open_class(request, pk)
     poll, posted = poll_store.load_poll(pk), request.POST
@@ -76,7 +77,7 @@ def advance_poll(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def submit_vote(request: HttpRequest, pk: int) -> HttpResponse:
+def submit_vote(request: LoggedInRequest, pk: int) -> HttpResponse:
     """A vote names its stage, because one that was sent again may arrive in the next round."""
     school_class, may = require_member(request, pk)
     poll, posted = poll_store.load_poll(pk), request.POST
@@ -112,5 +113,5 @@ def describe_answer(tryout: tryouts.Tryout) -> str:
     return tryout.kind.answer_in_words(tryout.question, tryout.answer)
 
 
-def render_poll(request: HttpRequest, pk: int, **context: Any) -> HttpResponse:
+def render_poll(request: LoggedInRequest, pk: int, **context: Any) -> HttpResponse:
     return render(request, "lectures/poll.html", describe_poll(request, pk) | context)

@@ -13,6 +13,7 @@ from django.db import transaction
 from django.db.models import F, QuerySet
 from django.db.models.functions import Coalesce
 
+from academy.accounts.models import User
 from academy.classes import access
 from academy.classes.models import Membership, SchoolClass
 from academy.jobs.advisory_lock import lock_until_commit
@@ -25,6 +26,7 @@ from labs.models import Run
 from labs.places import Kind
 from labs.runs import copies, recordings
 from labs.runs.rights import why_no_sharing
+from labs.users import AnyUser, require_user
 from lessons.content.blocks import LabBlock
 from lessons.content.lab_references import values_of
 
@@ -57,10 +59,11 @@ def roles_in(class_id: int, **only: Any) -> dict[int, str]:
 
 
 @transaction.atomic
-def begin(user: Any, school_class: SchoolClass, what: Choice) -> Lecture:
+def begin(user: AnyUser, school_class: SchoolClass, what: Choice) -> Lecture:
     """Present a copy of a run, a lab's scenario, a lesson's figure or the incident with this
     slug, in place of what the class was shown. Raises Refused.
     """
+    user = require_user(user)
     lock_lecture(school_class)
     lecture = Lecture(school_class=school_class)
     if isinstance(what, Run):
@@ -85,7 +88,7 @@ def lock_lecture(school_class: SchoolClass) -> None:
     lock_until_commit(f"lecture:{school_class.pk}")
 
 
-def attach_run(user: Any, lecture: Lecture, block: LabBlock) -> None:
+def attach_run(user: User, lecture: Lecture, block: LabBlock) -> None:
     """Gives the lecture the block's figure, and a new run unless its place has one already."""
     info = runs.lab(block.lab).info()
     scenario, parameters = block.scenario, values_of(block.parameters, info)
@@ -137,12 +140,12 @@ def give_cue(lecture: Lecture, cue: cues.Cue) -> None:
         Lecture.objects.filter(pk=lecture.pk).update(cue=msgspec.to_builtins(cue))
 
 
-def may_watch(user: Any, run: Run) -> bool:
+def may_watch(user: User, run: Run) -> bool:
     """What the labs ask (LABS_MAY_WATCH): a class watches its lecture, staff watch students."""
     return attends(user, run) or access.may_watch(user, run, challenges.class_of(run))
 
 
-def attends(user: Any, run: Run) -> bool:
+def attends(user: User, run: Run) -> bool:
     if run.place.kind != Kind.LECTURE or not access.is_somebody(user):
         return False
     own = Membership.objects.agreed().filter(user=user).values("school_class")

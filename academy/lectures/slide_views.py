@@ -5,7 +5,7 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
 
@@ -16,6 +16,7 @@ from academy.lectures.models import Lecture
 from academy.lectures.poll_pages import describe_poll
 from academy.lectures.poll_views import render_poll
 from academy.lectures.solution_warnings import list_warnings
+from labs.users import LoggedInRequest
 from lessons.content.blocks import LabBlock
 from lessons.course import embeds
 
@@ -24,7 +25,7 @@ OPENING = "lecture_opening"  # in the session: the one slide that has the QR cod
 
 @login_required
 @require_POST
-def present_page(request: HttpRequest, pk: int) -> HttpResponse:
+def present_page(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Warnings get a page of their own, because the slides are projected from the start."""
     school_class = require_staff_member_of_open_class(request, pk)
     deck = decks.load_deck(school_class, request.POST.get("page", ""))
@@ -40,7 +41,7 @@ def present_page(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def take_step(request: HttpRequest, pk: int) -> HttpResponse:
+def take_step(request: LoggedInRequest, pk: int) -> HttpResponse:
     """A step from a slide that is no longer shown only brings its window up to date."""
     if lecture := require_presenter(request, pk):
         stepping.take_step(lecture, request.POST.get("to", ""))
@@ -49,7 +50,7 @@ def take_step(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def follow_guide(request: HttpRequest, pk: int) -> HttpResponse:
+def follow_guide(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Answers with the poll of the step that the presenter's guide has reached."""
     if lecture := require_presenter(request, pk):
         step, phase = request.POST.get("step", ""), request.POST.get("phase", "predict")
@@ -57,7 +58,7 @@ def follow_guide(request: HttpRequest, pk: int) -> HttpResponse:
     return render_poll(request, pk)
 
 
-def require_presenter(request: HttpRequest, pk: int) -> Lecture | None:
+def require_presenter(request: LoggedInRequest, pk: int) -> Lecture | None:
     """None if the request comes from a slide that is no longer shown."""
     require_staff_member_of_open_class(request, pk)
     lecture = presenting.lecture_of(pk)
@@ -68,7 +69,7 @@ def require_presenter(request: HttpRequest, pk: int) -> Lecture | None:
     return lecture
 
 
-def describe_slide(request: HttpRequest, lecture: Lecture) -> dict[str, Any]:
+def describe_slide(request: LoggedInRequest, lecture: Lecture) -> dict[str, Any]:
     """Has no `slide` if the class may no longer see it."""
     deck = decks.load_deck(lecture.school_class, lecture.page)
     slide = deck.find_slide(lecture.slide) if deck else None

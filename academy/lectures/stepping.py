@@ -6,10 +6,10 @@ is derived from the presentation and the slide, so going back finds the same run
 
 import uuid
 from contextlib import suppress
-from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.classes.models import SchoolClass
 from academy.lectures import decks, numbering, poll_store, polls, presenting
 from academy.lectures.decks import Deck
@@ -23,7 +23,7 @@ from lessons.content.blocks import LabBlock
 from lessons.item_bank import dealing, selection
 
 
-def begin_deck(user: Any, school_class: SchoolClass, deck: Deck) -> Lecture:
+def begin_deck(user: User, school_class: SchoolClass, deck: Deck) -> Lecture:
     """Shows its title in place of what the class was shown."""
     lecture = build_lecture(user, school_class, uuid.uuid4(), deck, deck.slides[0])
     with transaction.atomic():
@@ -44,7 +44,7 @@ def name_slide(presentation: uuid.UUID, deck: Deck, slide: Slide) -> uuid.UUID:
 
 
 def build_lecture(
-    user: Any, school_class: SchoolClass, presentation: uuid.UUID, deck: Deck, slide: Slide
+    user: User, school_class: SchoolClass, presentation: uuid.UUID, deck: Deck, slide: Slide
 ) -> Lecture:
     return Lecture(
         id=name_slide(presentation, deck, slide),
@@ -82,7 +82,7 @@ def take_step(lecture: Lecture, to: str) -> None:
 
 def show_slide(last: Lecture, deck: Deck, slide: Slide) -> None:
     """Does nothing if the `last` slide has been replaced meanwhile."""
-    assert last.presentation is not None
+    assert last.presentation is not None and last.presenter is not None
     school_class = last.school_class
     lecture = build_lecture(last.presenter, school_class, last.presentation, deck, slide)
     if lecture.pk == last.pk:

@@ -19,13 +19,14 @@ from academy.site.refusals import Refused
 from labs import runs
 from labs.pages.player import player_context
 from labs.runs import known_labs
+from labs.users import LoggedInRequest
 from lessons.authoring import figure_gallery
 
 
 @login_required
 @require_GET
 @never_cache
-def lecture(request: HttpRequest, pk: int) -> HttpResponse:
+def lecture(request: LoggedInRequest, pk: int) -> HttpResponse:
     try:
         school_class, may = require_member(request, pk)
     except Http404:  # the QR code brings newcomers here, who must not learn which classes exist
@@ -55,7 +56,7 @@ def lecture(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def begin(request: HttpRequest, pk: int) -> HttpResponse:
+def begin(request: LoggedInRequest, pk: int) -> HttpResponse:
     school_class = require_staff_member_of_open_class(request, pk)
     form = PresentForm(request.user, request.POST)
     try:

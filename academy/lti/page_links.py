@@ -5,8 +5,8 @@ LTI offers no list of a course's links, so the site knows those that were picked
 
 import re
 from collections.abc import Iterable, Iterator
-from typing import Any
 
+from academy.accounts.models import User
 from academy.classes.access import name_classes
 from academy.lti.models import Course
 
@@ -21,7 +21,7 @@ def record_links(course: Course | None, addresses: Iterable[str]) -> None:
         Course.objects.filter(pk=course.pk).update(linked_pages=course.linked_pages)
 
 
-def list_uses(number: str, asker: Any) -> Iterator[tuple[str, str]]:
+def list_uses(number: str, asker: User) -> Iterator[tuple[str, str]]:
     """For LESSONS_PAGE_USES. It lists every lesson's, since a page may have moved to this one."""
     classes = name_classes(asker)
     for course in Course.objects.exclude(linked_pages=[]).filter(school_class__archived_at=None):

@@ -19,6 +19,7 @@ from academy.mail.models import Announcement, Message, Preferences, Recipient
 from academy.quiz_management import releases
 from academy.quizzes.models import Receipt
 from academy.site.refusals import Refused
+from labs.users import AnyUser, require_user
 
 Kind, State = Message.Kind, Message.State
 HOUR = timedelta(hours=1)
@@ -90,7 +91,7 @@ def send_invitations(school_class: SchoolClass, only: str = "") -> int:
 @transaction.atomic
 def announce(
     school_class: SchoolClass,
-    author: Any,
+    author: AnyUser,
     subject: str,
     text: str,
     to: Collection[int] | None = None,
@@ -114,7 +115,7 @@ def announce(
         )
     made = recent.create(
         school_class=school_class,
-        author=author,
+        author=require_user(author),
         subject=subject,
         text=text,
         is_to_everybody=to is None,

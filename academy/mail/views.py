@@ -1,5 +1,4 @@
 from collections import Counter
-from typing import Any
 
 from allauth.account.models import EmailAddress
 from allauth.core.ratelimit import consume_or_429
@@ -22,6 +21,7 @@ from academy.mail import mailings, outbox
 from academy.mail.forms import AnnouncementForm, PreferencesForm
 from academy.mail.models import Announcement, Message, Preferences, Recipient
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 ANNOUNCEMENTS_PER_PAGE = 20
 
@@ -49,9 +49,9 @@ def reset(request: HttpRequest) -> HttpResponse:
 @never_cache
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def preferences(request: HttpRequest) -> HttpResponse:
+def preferences(request: LoggedInRequest) -> HttpResponse:
     require_server()
-    user: Any = request.user
+    user = request.user
     if user.is_guest:
         return redirect("account_signup")
     own = Preferences.objects.filter(user=user).first() or Preferences()
@@ -91,7 +91,7 @@ def invitations(request: HttpRequest, pk: int) -> HttpResponse:
 @never_cache
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def announcements(request: HttpRequest, pk: int) -> HttpResponse:
+def announcements(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Every member reads theirs here. Instructors write them, and see what became of the mails.
     A site without a mail server has the page only for messages to single students.
     """

@@ -12,6 +12,7 @@ from academy.quizzes.models import State
 from academy.quizzes.pages import presentation
 from labs.studio.incidents import judge, own_shop
 from labs.studio.incidents.files import ShopNight
+from labs.users import AnyUser
 
 
 def is_open(shift: Shift) -> bool:
@@ -20,12 +21,12 @@ def is_open(shift: Shift) -> bool:
     return is_running and not shift.is_ended
 
 
-def may_see_debrief(user: Any, shift: Shift) -> bool:
+def may_see_debrief(user: AnyUser, shift: Shift) -> bool:
     """A night without a post-mortem has none, because its attempt may be reopened."""
     return shift.is_ended and may_see_results(user, shift)
 
 
-def may_see_results(user: Any, shift: Shift) -> bool:
+def may_see_results(user: AnyUser, shift: Shift) -> bool:
     """In an attempt, they give away the score, the feedback and the key."""
     if shift.attempt is None:
         return True

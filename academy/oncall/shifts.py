@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.oncall import forms
 from academy.oncall.jobs import judge_shift, play_turn
 from academy.oncall.models import Shift
@@ -34,7 +35,7 @@ def draw_seed() -> int:
 
 
 @transaction.atomic
-def start(user: Any, slug: str, attempt: Attempt | None = None) -> Shift:
+def start(user: User, slug: str, attempt: Attempt | None = None) -> Shift:
     """An attempt has one night for each incident, and no two attempts share one. Raises Refused."""
     if attempt:
         locks.lock(attempt.pk)

@@ -31,13 +31,14 @@ from labs.engine.errors import ParameterError
 from labs.pages.cards import Card, in_course_order
 from labs.studio.incidents import files, judge
 from labs.studio.incidents.actions import split_by_machine, write_script
+from labs.users import AnyUser, require_user
 
 NOT_YOURS = "This night does not exist, or it is not yours."
 SHOP_SUMMARY = "We search for a fault that breaks your own design, and then your pager rings."
 LISTED_MAX = 10  # of a student's nights with one incident
 
 
-def check_attempt(user: Any, attempt: Attempt, or_staff: bool) -> None:
+def check_attempt(user: AnyUser, attempt: Attempt, or_staff: bool) -> None:
     """The staff of its class can look at an attempt that is over."""
     if attempt.user_id == user.pk:
         if why := visibility.why_closed(attempt, is_saving=True):
@@ -50,7 +51,7 @@ def check_attempt(user: Any, attempt: Attempt, or_staff: bool) -> None:
         raise Http404(NOT_YOURS)
 
 
-def find_shift(user: Any, id: uuid.UUID, pk: uuid.UUID | None, or_staff: bool = False) -> Shift:
+def find_shift(user: AnyUser, id: uuid.UUID, pk: uuid.UUID | None, or_staff: bool = False) -> Shift:
     shift = get_object_or_404(Shift, pk=id, attempt=pk)
     if shift.attempt:
         check_attempt(user, shift.attempt, or_staff)
@@ -121,7 +122,7 @@ def open_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     if attempt.state != State.IN_PROGRESS:
         return redirect(get_object_or_404(Shift, attempt=attempt, slug=slug))
     try:
-        return redirect(shifts.start(request.user, slug, attempt))
+        return redirect(shifts.start(require_user(request.user), slug, attempt))
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("quizzes:attempt", pk)
@@ -208,7 +209,7 @@ def watch(request: HttpRequest, id: uuid.UUID, pk: uuid.UUID | None = None) -> H
     shift = find_shift(request.user, id, pk, or_staff=True)
     if not (shift.verdict and pages.may_see_debrief(request.user, shift)):
         raise Http404("The night opens with the debrief.")
-    variant, user = shift.plan, request.user
+    variant, user = shift.plan, require_user(request.user)
     commands = split_by_machine(write_script(variant, shift.taken).commands)
     parameters = board.parameters(variant.design, variant.brief)
     try:

@@ -4,7 +4,6 @@ from typing import Any
 
 import msgspec
 from django.contrib import messages
-from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
@@ -12,6 +11,7 @@ from django.urls import reverse
 from academy.form_drafts import store as form_drafts
 from academy.question_bank import access, uses
 from academy.question_bank.filters import FilterForm
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.authoring import exchange_views, question_forms
 from lessons.authoring.question_forms import as_dialog_view
@@ -31,7 +31,7 @@ EFFECT = (
 
 
 @as_dialog_view
-def open_form(request: HttpRequest) -> dict[str, Any]:
+def open_form(request: LoggedInRequest) -> dict[str, Any]:
     """Opens an empty form, or one that edits or copies the question `uid`."""
     if not (uid := request.POST.get("uid")):
         return question_forms.describe_opening(None, "")
@@ -44,7 +44,7 @@ def open_form(request: HttpRequest) -> dict[str, Any]:
 
 
 @as_dialog_view
-def save_question(request: HttpRequest) -> dict[str, Any]:
+def save_question(request: LoggedInRequest) -> dict[str, Any]:
     """Stores a new `question`, or the version of `uid` that follows the one numbered `base`."""
     rights.require_publisher(request)
     uid = request.POST.get("uid")
@@ -67,7 +67,7 @@ def save_question(request: HttpRequest) -> dict[str, Any]:
 
 
 @as_dialog_view
-def import_questions(request: HttpRequest) -> dict[str, Any]:
+def import_questions(request: LoggedInRequest) -> dict[str, Any]:
     """Stores all the `chosen` questions of a file, which need these `pages`, or none of them."""
     rights.require_publisher(request)
     chosen = msgspec.json.decode(request.POST.get("chosen", ""), type=list[composing.Chosen])
@@ -81,7 +81,7 @@ def import_questions(request: HttpRequest) -> dict[str, Any]:
 
 
 @as_dialog_view
-def export_questions(request: HttpRequest) -> dict[str, Any]:
+def export_questions(request: LoggedInRequest) -> dict[str, Any]:
     """Writes the questions that the query string finds, in a `format`."""
     rows = FilterForm(request.GET, request.user).select_questions()[: EXPORTED_MAX + 1]
     if not 0 < len(rows) <= EXPORTED_MAX:

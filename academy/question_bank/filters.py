@@ -6,6 +6,7 @@ from django import forms
 from django.db.models import Q, QuerySet
 from django.http import QueryDict
 
+from academy.accounts.models import User
 from academy.question_bank import access
 from lessons.concepts import own_concepts
 from lessons.content import course_files
@@ -67,7 +68,7 @@ class FilterForm(CriteriaForm):
     key = forms.ChoiceField(required=False, choices=KEYS)
     source = forms.ChoiceField(required=False, choices=SOURCES)
 
-    def __init__(self, query: QueryDict, user: Any) -> None:
+    def __init__(self, query: QueryDict, user: User) -> None:
         super().__init__(query)
         self.user = user
 
@@ -100,7 +101,7 @@ def match_page(wanted: str) -> Q:
     return Q(pages__has_any_keys=sections) | Q(lesson__number=wanted)
 
 
-def match_source(source: str, user: Any) -> Q:
+def match_source(source: str, user: User) -> Q:
     built_in = Q(uid__in=course_files.built_in_questions())
     own = Q(owner=user) | Q(lesson__held_by=user) | Q(lesson__published__author=user)
     sources = {"mine": own & ~built_in, "shared": ~own & ~built_in, "built-in": built_in}

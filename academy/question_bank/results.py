@@ -13,6 +13,7 @@ from typing import Any
 
 from django.db import connection
 
+from academy.accounts.models import User
 from academy.classes.access import managed_by
 from academy.insight import answer_counts
 from academy.insight.first_attempts import EFFECTIVE, FIRST_CHECK, LISTED_ANSWER, Answer
@@ -61,7 +62,7 @@ class Result:
     facility: Decimal | None  # the mean share of the points, if the students are enough
 
 
-def summarise_results(version: QuestionVersion, user: Any) -> list[Result]:
+def summarise_results(version: QuestionVersion, user: User) -> list[Result]:
     others = QuizSchedule.objects.exclude(school_class__in=managed_by(user))
     still_open = closing.select_open(others.filter(school_class__archived_at=None), policy.now())
     hidden = list(still_open.values_list("pk", flat=True))

@@ -1,9 +1,8 @@
 """Where a question is used, without a colleague's exams and classes."""
 
-from typing import Any
-
 from django.db.models import Q, QuerySet
 
+from academy.accounts.models import User
 from academy.classes.access import managed_by
 from academy.quizzes.models import QuizSchedule
 from lessons.content.pages import Page
@@ -13,7 +12,7 @@ from lessons.item_bank.standalone import select_quizzes
 from lessons.models import Question, Quiz
 
 
-def list_lesson_quizzes(question: Question, user: Any) -> list[Quiz]:
+def list_lesson_quizzes(question: Question, user: User) -> list[Quiz]:
     visible = Q(is_exam=False) | Q(lesson__held_by=user) | Q(lesson__published__author=user)
     return list(select_published(question).filter(visible, Quiz.LISTED))
 
@@ -31,7 +30,7 @@ def select_published(question: Question) -> QuerySet[Quiz]:
     return quizzes.select_related("lesson__published").defer("lesson__published__source")
 
 
-def list_schedules(question: Question, user: Any) -> list[QuizSchedule]:
+def list_schedules(question: Question, user: User) -> list[QuizSchedule]:
     schedules = QuizSchedule.objects.filter(
         quiz__in=select_quizzes(question.uid),
         school_class__in=managed_by(user).filter(is_sample=False),

@@ -18,6 +18,7 @@ from academy.question_bank import access, results, tryouts, uses
 from academy.question_bank.filters import FilterForm
 from academy.quizzes.pages import steps
 from labs.engine.errors import LabError
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.concepts import own_concepts
 from lessons.course import outlines
@@ -36,7 +37,7 @@ CHANGES = {
 }
 
 
-def render_page(request: HttpRequest, name: str, **context: Any) -> HttpResponse:
+def render_page(request: LoggedInRequest, name: str, **context: Any) -> HttpResponse:
     context |= {
         "may_publish": rights.may_publish(request.user),
         "type_titles": {kind.name: kind.title for kind in registry.types().values()},
@@ -48,7 +49,7 @@ def render_page(request: HttpRequest, name: str, **context: Any) -> HttpResponse
 @login_required
 @require_safe
 @never_cache
-def list_questions(request: HttpRequest) -> HttpResponse:
+def list_questions(request: LoggedInRequest) -> HttpResponse:
     rights.require_writer(request)
     form = FilterForm(request.GET, request.user)
     page = Paginator(form.select_questions(), PAGE_SIZE).get_page(request.GET.get("page"))
@@ -59,7 +60,7 @@ def list_questions(request: HttpRequest) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def show_question(request: HttpRequest, uid: str) -> HttpResponse:
+def show_question(request: LoggedInRequest, uid: str) -> HttpResponse:
     """Shows the current or another `version`, with one `variant`. A POST checks an answer to it."""
     rights.require_writer(request)
     question = access.find_question(request.user, uid)
@@ -126,7 +127,7 @@ def list_needed_pages(question: Question) -> list[tuple[str, str]]:
 
 @login_required
 @require_POST
-def change_questions(request: HttpRequest) -> HttpResponse:
+def change_questions(request: LoggedInRequest) -> HttpResponse:
     """Shares, withdraws or restores those of the posted questions that the user owns."""
     rights.require_publisher(request)
     uids = request.POST.getlist("uid")

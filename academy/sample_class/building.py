@@ -5,12 +5,12 @@ student. So a killed worker leaves nothing half done, and real marking never wai
 """
 
 from datetime import timedelta
-from typing import Any
 
 from auditlog.context import disable_auditlog
 from django.db import transaction
 from django.utils import timezone
 
+from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import SchoolClass
 from academy.jobs.models import Job
@@ -24,12 +24,12 @@ NAME = "Sample class"
 STUDENTS = 20
 
 
-def find_sample(instructor: Any) -> SchoolClass | None:
+def find_sample(instructor: User) -> SchoolClass | None:
     return SchoolClass.objects.filter(created_by=instructor, is_sample=True).first()
 
 
 @transaction.atomic
-def open_sample(instructor: Any) -> SchoolClass:
+def open_sample(instructor: User) -> SchoolClass:
     """Returns the instructor's sample, which is created if there is none. Raises Refused."""
     lock_user(instructor.pk)
     if existing := find_sample(instructor):

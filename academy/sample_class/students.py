@@ -125,7 +125,7 @@ def read_pages(student: Student, user: User, weeks: Sequence[TermWeek]) -> None:
         SectionRead.objects.filter(pk__in=[row.pk for row in rows]).update(read_at=at)
 
 
-def mark_essay(attempt: Attempt, essay: Mapping[str, Any], instructor: Any) -> None:
+def mark_essay(attempt: Attempt, essay: Mapping[str, Any], instructor: User | None) -> None:
     item = attempt.items.get(question_version__question__type="essay")
     scores = {criterion: Decimal(points) for criterion, points in essay["scores"].items()}
     question = question_store.load_question(item.question_version)

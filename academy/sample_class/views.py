@@ -14,6 +14,7 @@ from academy.classes.models import SchoolClass
 from academy.privacy.class_deletion import deletion
 from academy.sample_class import building
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 
 def find_managed_sample(request: HttpRequest, pk: int) -> SchoolClass:
@@ -25,7 +26,7 @@ def find_managed_sample(request: HttpRequest, pk: int) -> SchoolClass:
 
 @login_required
 @require_POST
-def explore(request: HttpRequest) -> HttpResponse:
+def explore(request: LoggedInRequest) -> HttpResponse:
     if not may_open_classes(request.user):
         raise PermissionDenied
     try:

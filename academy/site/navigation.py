@@ -9,6 +9,8 @@ from typing import Any, NamedTuple
 from django.http import HttpRequest
 from django.urls import reverse
 
+from labs.users import AnyUser
+
 WRITE = "lessons.change_lesson"
 
 
@@ -55,7 +57,7 @@ TOOLS = (
 )
 
 
-def list_tools(user: Any) -> list[Tool]:
+def list_tools(user: AnyUser) -> list[Tool]:
     return [tool for tool in TOOLS if user.is_superuser or user.has_perm(tool.permission)]
 
 

@@ -38,6 +38,7 @@ from labs.studio.dealt import pools
 from labs.studio.judge import OVERSPEND_PERCENT_MAX, as_judged
 from labs.studio.ladder import Open
 from labs.studio.problems import problems
+from labs.users import require_user
 
 UNTOUCHED_RUNS_MAX = 5  # of one design, so that pressing "Run" does not fill the quota of runs
 OTHER_PAGE = "A different drawing was saved in another tab or window."
@@ -138,7 +139,7 @@ def save(request: HttpRequest, workspace: Workspace) -> JsonResponse:
     try:
         revision = drafts.save(workspace, plain(design), base, asked)
     except Conflict:
-        stored = workspaces.own(workspace.user, workspace.design.pk)
+        stored = workspaces.own(require_user(workspace.user), workspace.design.pk)
         theirs = {"revision": stored.revision, "design": stored.drawing}
         return JsonResponse({"code": "conflict", "text": OTHER_PAGE, **theirs}, status=409)
     except AttemptOver as over:

@@ -23,6 +23,7 @@ from labs.models import Run
 from labs.queries import compile_once
 from labs.studio import library
 from labs.studio.dealt import pools
+from labs.users import AnyUser
 from lessons.access import readers
 from lessons.course.outlines import may_read_quiz
 from lessons.item_bank import question_store
@@ -53,18 +54,18 @@ def asked_by(version: QuestionVersion, dealt: Mapping[str, Any] | None = None) -
     return Task(brief_of(question, dealt), question.prompt_html)
 
 
-def offered(user: Any) -> dict[str, Task]:
+def offered(user: AnyUser) -> dict[str, Task]:
     tasks = (*map(Task, library.briefs().values()), *from_lessons(user, Question.objects.all()))
     return {task.brief.slug: task for task in tasks}
 
 
-def find(user: Any, slug: str) -> Task | None:
+def find(user: AnyUser, slug: str) -> Task | None:
     if slug in library.briefs():
         return Task(library.briefs()[slug])
     return next(from_lessons(user, Question.objects.filter(uid=slug)), None)
 
 
-def from_lessons(user: Any, questions: QuerySet[Question]) -> Iterator[Task]:
+def from_lessons(user: AnyUser, questions: QuerySet[Question]) -> Iterator[Task]:
     """Such a brief has the id of its question as its slug, and is hidden whenever that is."""
     published = questions.filter(lesson__isnull=False, lesson__withdrawn=None)
     versions = QuestionVersion.objects.filter(
@@ -81,14 +82,14 @@ def from_lessons(user: Any, questions: QuerySet[Question]) -> Iterator[Task]:
             yield asked_by(version)
 
 
-def may_read_question(user: Any, lesson: Lesson, uid: str) -> bool:
+def may_read_question(user: AnyUser, lesson: Lesson, uid: str) -> bool:
     if not readers.is_waiting(user, lesson):
         return readers.may_read(user, lesson)
     asking = (quiz for quiz in lesson.quizzes.filter(is_asked=True) if uid in quiz.uids)
     return any(may_read_quiz(user, quiz) for quiz in asking)
 
 
-def why_limited(user: Any, slug: str) -> str:
+def why_limited(user: AnyUser, slug: str) -> str:
     """Nothing where the brief is open to this user."""
     if _list_running(user.pk, slug):
         return IN_EXAM

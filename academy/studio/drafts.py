@@ -9,6 +9,7 @@ from typing import Any
 from django.db import transaction
 from django.utils import timezone
 
+from academy.accounts.models import User
 from academy.judging.requests import lock_user
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.attempts.refusals import Conflict
@@ -23,7 +24,7 @@ DESIGNS_MAX = 200  # of one user, besides the chapters of their shop
 
 
 @transaction.atomic
-def create(user: Any, name: str, slug: str, drawing: dict[str, Any], **more: Any) -> Design:
+def create(user: User, name: str, slug: str, drawing: dict[str, Any], **more: Any) -> Design:
     """A name that the user has already gets a number. Raises Refused."""
     lock_user(user.pk)
     own = Design.objects.filter(user=user, item=None, is_chapter=False, brief={})

@@ -16,6 +16,7 @@ from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import read
 from labs.engine.faults import words
 from labs.studio.editions import list_new_demands
+from labs.users import AnyUser
 
 KIND = Judgement.Kind.EXHIBIT
 
@@ -59,7 +60,7 @@ class Entry:
         return bool(self.new_demands), not self.days, -self.days_met, cost
 
 
-def enrolments_of(user: Any) -> QuerySet[Membership]:
+def enrolments_of(user: AnyUser) -> QuerySet[Membership]:
     enrolments = Membership.objects.agreed().filter(user=user.pk, school_class__archived_at=None)
     return enrolments.select_related("school_class")
 

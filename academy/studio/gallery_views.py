@@ -13,6 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 from django_htmx.http import HttpResponseClientRefresh
 
+from academy.accounts.models import User
 from academy.classes.gates import require_member_or_admin
 from academy.quizzes.schedules import visibility
 from academy.studio import board, briefs, gallery_entries, passes
@@ -25,6 +26,7 @@ from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import read_design
 from labs.models import Run
 from labs.studio.judge import SEEDS
+from labs.users import LoggedInRequest
 from lessons.content.route_lines import Line
 from lessons.item_bank.task_quizzes import name_quiz
 
@@ -34,7 +36,7 @@ def class_context(request: HttpRequest, pk: int) -> dict[str, Any]:
     return {"class": school_class, "may_remove": may.manage and not school_class.archived}
 
 
-def gallery_context(request: HttpRequest, pk: int, slug: str) -> dict[str, Any]:
+def gallery_context(request: LoggedInRequest, pk: int, slug: str) -> dict[str, Any]:
     page, brief = class_context(request, pk), task_or_404(request, slug).brief
     why_closed = briefs.why_limited(request.user, slug) or why_pass_first(request.user, slug)
     entries = [] if why_closed else gallery_entries.entries(page["class"], brief)
@@ -46,7 +48,7 @@ def gallery_context(request: HttpRequest, pk: int, slug: str) -> dict[str, Any]:
     }
 
 
-def why_pass_first(user: Any, slug: str) -> str:
+def why_pass_first(user: User, slug: str) -> str:
     is_homework = visibility.list_open_homework(user, name_quiz(Line("brief", slug)))
     if is_homework and passes.find(user, slug) is None:
         return "This brief is your homework, so its gallery opens when your design has passed."
@@ -56,7 +58,7 @@ def why_pass_first(user: Any, slug: str) -> str:
 @login_required
 @require_safe
 @never_cache
-def galleries(request: HttpRequest, pk: int) -> HttpResponse:
+def galleries(request: LoggedInRequest, pk: int) -> HttpResponse:
     page, tasks = class_context(request, pk), briefs.offered(request.user)
     shown = Exhibit.objects.filter(seat__school_class=pk)
     counts = Counter(shown.values_list("slug", flat=True))
@@ -68,7 +70,7 @@ def galleries(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_safe
 @never_cache
-def gallery(request: HttpRequest, pk: int, slug: str) -> HttpResponse:
+def gallery(request: LoggedInRequest, pk: int, slug: str) -> HttpResponse:
     """While the asker's own design is judged, the page asks through htmx whether to reload."""
     page = gallery_context(request, pk, slug)
     own = next((one for one in page["entries"] if one.exhibit.user_id == request.user.pk), None)
@@ -80,7 +82,7 @@ def gallery(request: HttpRequest, pk: int, slug: str) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def pair(request: HttpRequest, pk: int, slug: str) -> HttpResponse:
+def pair(request: LoggedInRequest, pk: int, slug: str) -> HttpResponse:
     """Two designs side by side. POST plays them under one clock."""
     page, chosen = gallery_context(request, pk, slug), request.GET.getlist("design")
     both = [one for one in page["entries"] if str(one.exhibit.pk) in chosen]
@@ -98,7 +100,7 @@ def pair(request: HttpRequest, pk: int, slug: str) -> HttpResponse:
     return render(request, "studio/pair.html", page | {"sides": sides})
 
 
-def play(user: Any, entry: gallery_entries.Entry, brief: Brief) -> uuid.UUID:
+def play(user: User, entry: gallery_entries.Entry, brief: Brief) -> uuid.UUID:
     """The run outlives the exhibit, so it never has the name of the maker."""
     settings = parameters(read_design(entry.exhibit.drawing), brief)
     run = runs.create(user, LAB.slug, parameters=settings, seed=SEEDS[0], place="gallery")
@@ -108,7 +110,7 @@ def play(user: Any, entry: gallery_entries.Entry, brief: Brief) -> uuid.UUID:
 
 @login_required
 @require_POST
-def change_exhibit(request: HttpRequest, pk: int, id: uuid.UUID) -> HttpResponse:
+def change_exhibit(request: LoggedInRequest, pk: int, id: uuid.UUID) -> HttpResponse:
     """The maker sets `named` or withdraws, at any time. An instructor can only withdraw."""
     may_remove = class_context(request, pk)["may_remove"]
     row = Exhibit.objects.filter(pk=id, seat__school_class=pk)

@@ -20,6 +20,7 @@ from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import plain
 from labs.engine.definition import ENGINE_VERSION
 from labs.studio.judge import SEEDS, VERSION
+from labs.users import require_user
 from lessons.questions.briefs import brief_of, deals_briefs, has_brief
 from lessons.questions.model import Question
 
@@ -53,14 +54,13 @@ def covers(judged: dict[str, Any], brief: Brief) -> bool:
 @transaction.atomic
 def ask(workspace: Workspace) -> None:
     """The new judgement replaces that of an earlier drawing. Raises Refused."""
-    requests.lock_user(workspace.user.pk)
+    user = require_user(workspace.user)
+    requests.lock_user(user.pk)
     earlier = Judgement.objects.filter(design=workspace.design)
     work = columns(workspace.drawing, workspace.judged_brief)
     work["first"] = list_doubtful(earlier.first(), workspace.judged_brief)
     discard(earlier)
-    requests.ask(
-        Judgement(user=workspace.user, kind=Judgement.Kind.DESIGN, design=workspace.design, **work)
-    )
+    requests.ask(Judgement(user=user, kind=Judgement.Kind.DESIGN, design=workspace.design, **work))
 
 
 def list_doubtful(earlier: Judgement | None, brief: Brief) -> list[str]:
@@ -77,7 +77,7 @@ def list_doubtful(earlier: Judgement | None, brief: Brief) -> list[str]:
 @transaction.atomic
 def ask_for_advice(workspace: Workspace, *, is_confirmed: bool = False) -> None:
     """Opens the judgement again, unless it has its advice or is at work on it. Raises Refused."""
-    requests.lock_user(workspace.user.pk)
+    requests.lock_user(require_user(workspace.user).pk)
     found = newest(workspace)
     if not (found and found.verdict.get("days") and is_current(found, workspace)):
         raise Refused("Ask the judge for a verdict on this drawing first.")

@@ -4,6 +4,7 @@ from typing import Any
 
 from django.db.models import Exists, Q
 
+from academy.accounts.models import User
 from academy.quizzes.models import Attempt
 from academy.studio import judgements
 from academy.studio.clients import commissions
@@ -11,14 +12,15 @@ from academy.studio.models import Design, FirstPass, Judgement
 from academy.studio.workspaces import Workspace
 from labs.studio import library
 from labs.studio.dealt import pools
+from labs.users import AnyUser
 
 
-def find(user: Any, slug: str) -> FirstPass | None:
+def find(user: User, slug: str) -> FirstPass | None:
     """Ask `briefs.why_limited` before you show its drawing or its verdict."""
     return FirstPass.objects.filter(user=user.pk, slug=slug).first()
 
 
-def list_passed(user: Any) -> set[str]:
+def list_passed(user: AnyUser) -> set[str]:
     """The slugs of the briefs."""
     return set(FirstPass.objects.filter(user=user.pk).values_list("slug", flat=True))
 

@@ -4,7 +4,7 @@ import secrets
 
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
@@ -13,13 +13,14 @@ from academy.classes.access import STAFF
 from academy.classes.models import Membership
 from academy.studio import briefs
 from labs.studio.dealt import pools
+from labs.users import LoggedInRequest
 from lessons.access.rights import may_write
 
 
 @login_required
 @require_safe
 @never_cache
-def dealt(request: HttpRequest) -> HttpResponse:
+def dealt(request: LoggedInRequest) -> HttpResponse:
     """The instance `?brief=` as students read it, and a list of the whole pool."""
     taught = Membership.objects.agreed().filter(user=request.user.pk, role__in=STAFF)
     if not (may_write(request.user) or taught.exists()):

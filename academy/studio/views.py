@@ -21,6 +21,7 @@ from academy.studio.clients import pages as client_pages
 from academy.studio.models import Commission, Design, Judgement
 from academy.studio.workspaces import Workspace, in_workspace
 from labs.pages.cards import Card, in_course_order
+from labs.users import AnyUser
 
 
 @require_safe
@@ -85,7 +86,7 @@ def task_or_404(request: HttpRequest, slug: str) -> briefs.Task:
     raise Http404("There is no such brief.")
 
 
-def listed(user: Any, tasks: dict[str, briefs.Task], **only: Any) -> list[tuple[Any, ...]]:
+def listed(user: AnyUser, tasks: dict[str, briefs.Task], **only: Any) -> list[tuple[Any, ...]]:
     """The user's designs, each with its task and the last verdict that covers all days. Those for
     a graded brief are included, because they count for its card.
     """

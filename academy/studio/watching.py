@@ -16,6 +16,7 @@ from django.views.decorators.http import require_POST
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from academy.accounts.models import User
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, AttemptItem
 from academy.quizzes.schedules import visibility
@@ -29,6 +30,7 @@ from labs.catalog.studio.design import read, read_design
 from labs.models import Run
 from labs.places import Kind, Place
 from labs.studio.judge import as_judged
+from labs.users import require_user
 from lessons.questions.briefs import deals_briefs
 
 NO_SUCH_DAY = "The verdict has no such missed scenario."
@@ -91,7 +93,7 @@ def watch(
     shown = briefs.drop_secrets(replace(brief, days=opened, chapter=UNSET))
     settings = parameters(as_judged(read_design(drawing)), shown)
     try:
-        run = run_of(request.user, settings, result, place)
+        run = run_of(require_user(request.user), settings, result, place)
     except runs.RunRequestRefused as refused:
         messages.error(request, refused.text)
         return redirect(back)
@@ -99,7 +101,7 @@ def watch(
 
 
 @transaction.atomic
-def run_of(user: Any, settings: dict[str, Any], result: dict[str, Any], place: str) -> Run:
+def run_of(user: User, settings: dict[str, Any], result: dict[str, Any], place: str) -> Run:
     """A run that was made for this day before and left unchanged is used again. Raises Refused."""
     name, seed = f"Missed: {result['title']}", result["seed"]
     script = [("rehearse", {"day": 1, "turn": result["turn"] + 1})] * len(settings["brief"]["days"])

@@ -11,6 +11,7 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
 
+from academy.accounts.models import User
 from academy.classes.access import access, is_somebody
 from academy.quizzes.homework import help
 from academy.quizzes.models import OVER, AttemptItem, State
@@ -27,6 +28,7 @@ from labs.catalog.studio.free_play import FREE_PLAY
 from labs.places import Kind, Place
 from labs.runs import copies
 from labs.studio import library
+from labs.users import AnyUser
 from lessons.content.route_lines import Line
 from lessons.item_bank.task_quizzes import name_quiz
 from lessons.questions.briefs import has_brief
@@ -36,7 +38,7 @@ View = Callable[..., HttpResponse]
 
 @dataclass(frozen=True)
 class Workspace:
-    user: Any
+    user: AnyUser
     design: Design
     url: str  # of the page; the addresses of its actions go on from it
     is_own: bool = False
@@ -123,7 +125,7 @@ class Workspace:
             raise Refused("The attempt is over. Make a copy to keep working on this design.")
 
 
-def own(user: Any, id: uuid.UUID) -> Workspace:
+def own(user: User, id: uuid.UUID) -> Workspace:
     design = get_object_or_404(Design, pk=id)
     if design.user_id != user.pk:
         if design.item and not is_somebody(user):
@@ -134,11 +136,11 @@ def own(user: Any, id: uuid.UUID) -> Workspace:
     return Workspace(user, design, design.get_absolute_url(), is_own=True)
 
 
-def own_answer(user: Any, pk: uuid.UUID, slot: int) -> Workspace:
+def own_answer(user: User, pk: uuid.UUID, slot: int) -> Workspace:
     return own(user, get_object_or_404(Design, item__attempt=pk, item__slot=slot).pk)
 
 
-def shared(user: Any, key: str) -> Workspace:
+def shared(user: User, key: str) -> Workspace:
     design = get_object_or_404(Design, share_key=key)
     found = Workspace(user, design, reverse("studio:shared", args=[key]))
     if found.why_private or briefs.why_limited(design.user, design.slug):
@@ -146,7 +148,7 @@ def shared(user: Any, key: str) -> Workspace:
     return found
 
 
-def handed_in(user: Any, attempt: uuid.UUID, slot: int) -> Workspace:
+def handed_in(user: AnyUser, attempt: uuid.UUID, slot: int) -> Workspace:
     """An answer, for the staff of the class in which it was given."""
     items = AttemptItem.objects.filter(dealt__has_key="studio_brief", attempt__state__in=OVER)
     item = get_object_or_404(items, attempt=attempt, slot=slot)

@@ -20,6 +20,7 @@ from labs.runs import faults, recordings
 from labs.sandbox.host import Cluster, WallClockRun
 from labs.sandbox.jail import JailError
 from labs.sandbox.jail.errors import MemoryLimit, ProcessorLimit
+from labs.users import User
 
 RUN_S = 30
 TURN_S = 2 * RUN_S  # with the start of the processes, and a wait for the worker
@@ -33,7 +34,7 @@ PROCESS_LOST = "The run has ended early, because the sandbox lost one of its pro
 
 
 def create(
-    user: Any,
+    user: User,
     slug: str,
     scenario: str | None = None,
     parameters: Mapping[str, Any] | None = None,

@@ -3,14 +3,12 @@
 import uuid
 from typing import Any
 
-from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.template.loader import render_to_string
-from django.utils.module_loading import import_string
 from django.views.decorators.http import require_GET, require_POST
 
 from labs import runs
@@ -18,6 +16,7 @@ from labs.models import Run
 from labs.pages.player import player_context
 from labs.runs import known_labs, lineage
 from labs.runs.rights import rights
+from labs.users import LoggedInRequest, ensure_user
 
 LEAD_US = 1_500_000  # the page opens this long before the runs part, so that one sees them do it
 
@@ -41,7 +40,7 @@ def start_pair(request: HttpRequest, slug: str) -> HttpResponse:
     pair = offered.get(request.POST.get("comparison", ""))
     if pair is None:
         raise Http404("There is no such comparison.")
-    user: Any = import_string(settings.LABS_ENSURE_USER)(request)
+    user = ensure_user(request)
     try:
         with transaction.atomic():
             a = runs.create(user, slug, pair[0])
@@ -54,7 +53,7 @@ def start_pair(request: HttpRequest, slug: str) -> HttpResponse:
 
 @login_required
 @require_GET
-def side_by_side(request: HttpRequest, a: uuid.UUID, b: uuid.UUID) -> HttpResponse:
+def side_by_side(request: LoggedInRequest, a: uuid.UUID, b: uuid.UUID) -> HttpResponse:
     """Two players under one clock. Runs of two different labs have nothing to be compared by."""
     pair = [viewable(request, a), viewable(request, b)]
     titles = [(runs.code_of(run) or known_labs.find(run.lab)).title for run in pair]
@@ -82,7 +81,7 @@ def side_by_side(request: HttpRequest, a: uuid.UUID, b: uuid.UUID) -> HttpRespon
     return render(request, "labs/compare.html", context)
 
 
-def _side(request: HttpRequest, letter: str, run: Run, about: dict[str, Any]) -> dict[str, Any]:
+def _side(request: LoggedInRequest, letter: str, run: Run, about: dict[str, Any]) -> dict[str, Any]:
     try:
         player = player_context(
             request.user,
@@ -102,6 +101,6 @@ def _side(request: HttpRequest, letter: str, run: Run, about: dict[str, Any]) ->
 
 @login_required
 @require_GET
-def lineage_of(request: HttpRequest, run_id: uuid.UUID) -> JsonResponse:
+def lineage_of(request: LoggedInRequest, run_id: uuid.UUID) -> JsonResponse:
     """The run's parent, siblings and branches, as JSON."""
     return JsonResponse(lineage.family(request.user, viewable(request, run_id)))

@@ -15,6 +15,7 @@ from labs.models import Run
 from labs.pages.json_api import json_view
 from labs.pages.runs import mine
 from labs.runs import known_labs, real_queue, recordings
+from labs.users import AnyUser, LoggedInRequest, User
 
 
 @never_cache
@@ -24,7 +25,7 @@ def offer(request: HttpRequest, slug: str) -> JsonResponse:
     return JsonResponse({"why_not": processes.why_not(slug), "wall_clock_s": wall_clock.RUN_S})
 
 
-def check_host(user: Any, slug: str, host: Any) -> None:
+def check_host(user: AnyUser, slug: str, host: Any) -> None:
     """Raises RunRequestRefused if the lab cannot run there now."""
     offered = [one for one in Run.Host.values if (one == Run.Host.REAL) == known_labs.is_real(slug)]
     if host not in offered:
@@ -35,7 +36,7 @@ def check_host(user: Any, slug: str, host: Any) -> None:
         raise runs.RunRequestRefused("no_sandbox", why)
 
 
-def start(user: Any, slug: str, host: str, asked: dict[str, Any]) -> Run:
+def start(user: User, slug: str, host: str, asked: dict[str, Any]) -> Run:
     """A new run on a host that was checked. Raises RunRequestRefused."""
     given = asked.get("scenario"), asked.get("parameters"), asked.get("seed")
     if host != Run.Host.WALL_CLOCK:
@@ -56,7 +57,7 @@ def start(user: Any, slug: str, host: str, asked: dict[str, Any]) -> Run:
 @login_required
 @require_POST
 @json_view
-def end(request: HttpRequest, run_id: uuid.UUID) -> JsonResponse:
+def end(request: LoggedInRequest, run_id: uuid.UUID) -> JsonResponse:
     if mine(request, run_id).host not in (Run.Host.WALL_CLOCK, Run.Host.REAL):
         raise runs.RunRequestRefused("unavailable", "Only a run in real time can be ended.")
     recordings.end(run_id, wall_clock.ENDED_BY_OWNER)

@@ -2,15 +2,12 @@
 
 import json
 import uuid
-from typing import Any
 
-from django.conf import settings
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.utils.cache import patch_cache_control
-from django.utils.module_loading import import_string
 from django.views.decorators.cache import cache_control
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import condition, require_GET, require_POST
@@ -31,6 +28,7 @@ from labs.pages.subjects import encode_subjects, find_subject
 from labs.places import Kind, Place
 from labs.runs import known_labs, posters, versions, workers
 from labs.runs.rights import rights
+from labs.users import LoggedInRequest, ensure_user
 
 
 @require_GET
@@ -169,7 +167,7 @@ def create_run(request: HttpRequest, slug: str) -> JsonResponse:
     runs.resolve(slug, asked.get("scenario"), asked.get("parameters"))
     host = asked.get("host", Run.Host.REAL if known_labs.is_real(slug) else Run.Host.SIMULATOR)
     hosts.check_host(request.user, slug, host)
-    user: Any = import_string(settings.LABS_ENSURE_USER)(request)
+    user = ensure_user(request)
     if getattr(request, "student_view", None):  # without these two, a run counts for nothing
         asked |= {"place": "", "challenge": ""}
     run = hosts.start(user, slug, host, asked)
@@ -180,7 +178,7 @@ def create_run(request: HttpRequest, slug: str) -> JsonResponse:
 
 @login_required
 @require_GET
-def run(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
+def run(request: LoggedInRequest, run_id: uuid.UUID) -> HttpResponse:
     """One run: the asker's own, or one of a student they teach. Any other is not found: whether it
     exists is nobody's business.
     """

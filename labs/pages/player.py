@@ -35,6 +35,7 @@ from labs.real.definition import RealLab
 from labs.releases import installed
 from labs.runs import posters
 from labs.runs.rights import why_no_sharing
+from labs.users import AnyUser
 
 # What the player expects of a lab, and the labs of the first release do not say.
 LATER_FIELDS: dict[str, Any] = {"outcomes": [], "labels": {}}
@@ -42,7 +43,7 @@ UNUSED = ("brief", "figures", "measures", "givens", "puzzles", "story")  # by th
 
 
 def player_context(
-    user: Any,
+    user: AnyUser,
     slug: str,
     scenario: str | None = None,
     parameters: Mapping[str, Any] | None = None,

@@ -15,11 +15,12 @@ from labs.pages.pictures import find_picture
 from labs.real import demonstrations, registry
 from labs.real.definition import RealLab
 from labs.runs import real_queue
+from labs.users import AnyUser
 
 ENTRY = "player/real.js"
 
 
-def view_context(user: Any, lab: RealLab, figure: Mapping[str, Any]) -> dict[str, Any]:
+def view_context(user: AnyUser, lab: RealLab, figure: Mapping[str, Any]) -> dict[str, Any]:
     """It replaces the same names in the context of a simulated lab."""
     picture = find_picture(lab.slug, figure["picture"])
     needed = dict.fromkeys((*with_imports(ENTRY), *with_imports(picture.module)))

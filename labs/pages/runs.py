@@ -4,9 +4,7 @@ owner; a share link shows a copy.
 
 import re
 import uuid
-from typing import Any
 
-from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
@@ -14,7 +12,6 @@ from django.db.models import Count
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.utils.module_loading import import_string
 from django.views.decorators.http import require_GET, require_POST
 
 from labs import runs
@@ -26,12 +23,13 @@ from labs.pages.json_api import body_of, json_view, seen
 from labs.pages.player import player_context
 from labs.runs import RunRequestRefused, copies, files, known_labs, lineage
 from labs.runs.rights import rights, why_no_sharing
+from labs.users import LoggedInRequest, ensure_user
 
 RUNS_PER_PAGE = 30
 NAME_MAX = 80
 
 
-def mine(request: HttpRequest, run_id: uuid.UUID) -> Run:
+def mine(request: LoggedInRequest, run_id: uuid.UUID) -> Run:
     """A run that is the asker's to manage. A stranger's is not found: whether it exists is nobody
     else's business.
     """
@@ -74,7 +72,7 @@ def titles(run: Run) -> tuple[str, str]:
 
 @login_required
 @require_POST
-def rename(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
+def rename(request: LoggedInRequest, run_id: uuid.UUID) -> HttpResponse:
     run = mine(request, run_id)
     name = " ".join(request.POST.get("name", "").split())
     if not name.isprintable():
@@ -94,7 +92,7 @@ def rename(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
 
 @login_required
 @require_POST
-def duplicate(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
+def duplicate(request: LoggedInRequest, run_id: uuid.UUID) -> HttpResponse:
     run = mine(request, run_id)
     try:
         made = copies.copy(request.user, run)
@@ -106,7 +104,7 @@ def duplicate(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
 
 @login_required
 @require_POST
-def delete(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
+def delete(request: LoggedInRequest, run_id: uuid.UUID) -> HttpResponse:
     run = mine(request, run_id)
     told = f"“{run}” was deleted."
     if run.shared:
@@ -119,7 +117,7 @@ def delete(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
 
 @login_required
 @require_GET
-def export(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
+def export(request: LoggedInRequest, run_id: uuid.UUID) -> HttpResponse:
     run = mine(request, run_id)
     if why := why_no_sharing(run):
         messages.error(request, why)
@@ -139,7 +137,7 @@ def export(request: HttpRequest, run_id: uuid.UUID) -> HttpResponse:
 
 @login_required
 @require_POST
-def import_file(request: HttpRequest) -> HttpResponse:
+def import_file(request: LoggedInRequest) -> HttpResponse:
     """A run from a file. What is imported is a run like any other, but counts for no grade."""
     sent = request.FILES.get("file")
     if sent is None:
@@ -170,7 +168,7 @@ def copy(request: HttpRequest, run_id: uuid.UUID) -> JsonResponse:
     at_us = asked.get("at_us")
     if at_us is not None:
         runs.whole_number("at_us", at_us, 0, limits.RUN_US_MAX)
-    user: Any = import_string(settings.LABS_ENSURE_USER)(request)
+    user = ensure_user(request)
     made = copies.copy(user, run, key=key, at_us=at_us, seed=asked.get("seed"))
     return JsonResponse(
         {"run": str(made.pk), "ws": f"/ws/runs/{made.pk}/", "revision": made.revision}, status=201
@@ -180,7 +178,7 @@ def copy(request: HttpRequest, run_id: uuid.UUID) -> JsonResponse:
 @login_required
 @require_POST
 @json_view
-def share(request: HttpRequest, run_id: uuid.UUID) -> JsonResponse:
+def share(request: LoggedInRequest, run_id: uuid.UUID) -> JsonResponse:
     """A link to a copy of the run as it is now. The moment is added behind `#t=`."""
     shared = copies.share(request.user, mine(request, run_id))
     return JsonResponse(

@@ -3,18 +3,16 @@ of squares.
 """
 
 import uuid
-from typing import Any
 
-from django.conf import settings
 from django.http import Http404, HttpRequest, JsonResponse
 from django.urls import reverse
-from django.utils.module_loading import import_string
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
 from labs import tasks
 from labs.pages.json_api import body_of, json_view, seen
 from labs.replay import sweeps
+from labs.users import ensure_user
 
 CHAINS = 2  # tasks that take seeds at the same time
 
@@ -25,7 +23,7 @@ def begin(request: HttpRequest, run_id: uuid.UUID) -> JsonResponse:
     """JSON: `count`, `until_us`, and `key` where a share link is held."""
     asked = body_of(request, "count, until_us and key")
     run, key = seen(request, run_id, asked)
-    user: Any = import_string(settings.LABS_ENSURE_USER)(request)
+    user = ensure_user(request)
     id = sweeps.begin(
         user, run, count=asked.get("count", 0), until_us=asked.get("until_us", 0), key=key
     )

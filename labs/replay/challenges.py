@@ -36,6 +36,7 @@ from labs.models import ChallengePassed, LabFault, Run
 from labs.runs import RunSpec, copies, faults, recordings, versions, workers
 from labs.runs.known_labs import find, is_real
 from labs.runs.spec import played
+from labs.users import User
 
 SPAN_US = 120_000_000  # virtual: so long after the last command a goal may still be met
 SECONDS = 90.0  # on the wall, for one replay
@@ -254,17 +255,8 @@ def script_of(run: Run) -> Sequence[tuple[int, str, Mapping[str, Any]]]:
     return lab.scenario(run.scenario).script if lab else ()
 
 
-def belongs(
-    run: Run, registered: Collection[uuid.UUID], owner: Any, dealt: Mapping[str, Any]
-) -> bool:
-    """Whether this run is the owner's own work on what was dealt: begun here, for this attempt, and
-    not altered.
-    """
-    return not why_not(run, registered, owner, dealt)
-
-
 def why_not(
-    run: Run, registered: Collection[uuid.UUID], owner: Any, dealt: Mapping[str, Any]
+    run: Run, registered: Collection[uuid.UUID], owner: User, dealt: Mapping[str, Any]
 ) -> str:
     """Why a run does not count, in words for its owner; nothing where it does. `dealt`: lab,
     scenario, all parameters, seed.
@@ -311,7 +303,10 @@ def keeps_script(run: Run, left_us: int) -> bool:
 
 
 def candidates(
-    registered: Collection[uuid.UUID], owner: Any, challenge: str, until: datetime | None = None
+    registered: Collection[uuid.UUID],
+    owner: User,
+    challenge: str,
+    until: datetime | None = None,
 ) -> list[uuid.UUID]:
     """Where the owner chose no run: the registered ones and branches of them that may have met the
     challenge.
@@ -345,7 +340,7 @@ def has_own_commands(run: Run) -> bool:
 def sealed(
     run_id: uuid.UUID,
     registered: Collection[uuid.UUID],
-    owner: Any,
+    owner: User,
     dealt: Mapping[str, Any],
     until: datetime | None = None,
 ) -> dict[str, Any]:

@@ -31,6 +31,7 @@ from labs.live.checkpoints import code_digest
 from labs.models import Run, RunCommand
 from labs.releases import installed
 from labs.runs import faults, versions, workers
+from labs.users import AnyUser, require_user
 
 CALL = re.compile(r"(?P<action>[a-z][a-z0-9_]*)\((?P<args>[^()]*)\)")
 CALL_EXAMPLE = "crash(node=n3)"
@@ -305,14 +306,15 @@ def _find_opening_us(asked: Asked) -> int:
 
 
 @transaction.atomic
-def play(user: Any, facts: Mapping[str, Any], place: str) -> Run:
+def play(user: AnyUser, facts: Mapping[str, Any], place: str) -> Run:
     """The run a question asked about, for its student to play; `facts["opens_us"]` is where to
     open it. It is a copy of what the question did, so it counts for no challenge. Raises
     runs.RunRequestRefused, Unavailable.
     """
     lab, scenario, parameters = lab_of(facts), facts["scenario"], facts["parameters"]
     commands = _log(lab, scenario, parameters, facts["script"])
-    run = runs.create(user, lab.slug, scenario, parameters, facts["seed"], place, version=lab)
+    owner = require_user(user)
+    run = runs.create(owner, lab.slug, scenario, parameters, facts["seed"], place, version=lab)
     run.origin, run.revision = Run.Origin.COPY, len(commands)
     run.save(update_fields=["origin", "revision"])
     run.commands.all().delete()

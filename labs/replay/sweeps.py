@@ -23,6 +23,7 @@ from labs.models import Run
 from labs.replay import histories
 from labs.runs import RunRequestRefused, faults
 from labs.runs.rights import rights
+from labs.users import AnyUser, User
 
 COUNT_MAX = 100
 UNTIL_US_MAX = 60_000_000
@@ -58,7 +59,7 @@ def seeds_of(first: int, count: int) -> list[int]:
     return [(first + i) % (runs.SEED_MAX + 1) for i in range(count)]
 
 
-def begin(user: Any, run: Run, *, count: int, until_us: int, key: str = "") -> str:
+def begin(user: User, run: Run, *, count: int, until_us: int, key: str = "") -> str:
     """Start a sweep of the run as it is now; returns its id. Raises RunRequestRefused."""
     if not rights(user, run, key).view:
         raise RunRequestRefused("denied", "This run is not yours. Ask its owner for a link.")
@@ -116,7 +117,7 @@ def _findings(stored: dict[bytes, bytes]) -> list[Finding]:
     return sorted(found, key=lambda finding: finding.seed)
 
 
-def look(user: Any, id: str) -> dict[str, Any] | None:
+def look(user: AnyUser, id: str) -> dict[str, Any] | None:
     """What is known so far; None where there is no such sweep of this user's. `stalled` says that
     work must be given out again.
     """
@@ -140,7 +141,7 @@ def look(user: Any, id: str) -> dict[str, Any] | None:
     }
 
 
-def cancel(user: Any, id: str) -> bool:
+def cancel(user: AnyUser, id: str) -> bool:
     """Stop it; what was found stays. False where there is no such sweep of this user's."""
     if look(user, id) is None:
         return False

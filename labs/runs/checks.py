@@ -15,6 +15,7 @@ from labs.models import Run
 from labs.runs import faults
 from labs.runs.known_labs import find, has, is_computable, is_real
 from labs.runs.versions import CODE_GONE, Versioned, code_of
+from labs.users import User
 
 RUNS_PER_HOUR_MAX = 120
 RUNS_MAX = 500  # of one user
@@ -48,7 +49,7 @@ def check_seed(seed: Any) -> int:
     return whole_number("The seed", seed, 0, SEED_MAX)
 
 
-def check_room(user: Any) -> None:
+def check_room(user: User) -> None:
     """Raises RunRequestRefused where this user has too many runs, or made too many of late."""
     own = Run.objects.filter(owner=user).exclude(origin=Run.Origin.RECORDED)
     recent = own.filter(created_at__gt=timezone.now() - timedelta(hours=1)).count()

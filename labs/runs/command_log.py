@@ -22,6 +22,7 @@ from labs.runs import recordings
 from labs.runs.checks import RunRequestRefused, check_action, check_room
 from labs.runs.creation import copy_of
 from labs.runs.rights import rights
+from labs.users import User
 
 FIELDS = [field.attname for field in Run._meta.fields]
 RUN = f"""
@@ -83,7 +84,7 @@ def head(run_id: uuid.UUID) -> tuple[Run | None, int]:
 
 
 def append(
-    user: Any,
+    user: User,
     run_id: uuid.UUID,
     *,
     client_id: uuid.UUID,

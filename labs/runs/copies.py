@@ -22,6 +22,7 @@ from labs.models import Run
 from labs.places import OF_LINKS, Kind, Place
 from labs.runs import RunRequestRefused, recordings
 from labs.runs.rights import rights, why_no_sharing
+from labs.users import User
 
 KEY_BYTES = 16
 ORIGINS_THAT_COUNT = (Run.Origin.NEW, Run.Origin.BRANCH)
@@ -29,7 +30,7 @@ ORIGINS_THAT_COUNT = (Run.Origin.NEW, Run.Origin.BRANCH)
 
 @transaction.atomic
 def copy(
-    user: Any, run: Run, *, key: str = "", at_us: int | None = None, seed: int | None = None
+    user: User, run: Run, *, key: str = "", at_us: int | None = None, seed: int | None = None
 ) -> Run:
     """A run of the user's own with the same log, up to `at_us`, or under another seed. The owner
     of a run on real servers gets a copy of its recording. Raises
@@ -54,7 +55,7 @@ def copy(
 
 
 @transaction.atomic
-def share(user: Any, run: Run) -> Run:
+def share(user: User, run: Run) -> Run:
     """The shared copy of the run as it is now; the same one again where nothing was done since.
     Raises RunRequestRefused.
     """

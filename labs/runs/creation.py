@@ -13,10 +13,11 @@ from labs.real.definition import RealLab
 from labs.runs import progress, real_queue
 from labs.runs.checks import RunRequestRefused, check_room, check_seed, resolve, resolve_in
 from labs.runs.versions import is_current
+from labs.users import AnyUser, User
 
 
 def create(
-    user: Any,
+    user: User,
     slug: str,
     scenario: str | None = None,
     parameters: Mapping[str, Any] | None = None,
@@ -70,7 +71,7 @@ def create(
     return run
 
 
-def copy_of(run: Run, owner: Any, origin: str, at_us: int | None = None, **changes: Any) -> Run:
+def copy_of(run: Run, owner: User, origin: str, at_us: int | None = None, **changes: Any) -> Run:
     """A new run with the log of this one (up to and with `at_us`), this one untouched. `changes`
     are fields that differ.
     """
@@ -98,7 +99,7 @@ def copy_of(run: Run, owner: Any, origin: str, at_us: int | None = None, **chang
     return copy
 
 
-def latest(user: Any, place: str, slug: str) -> Run | None:
+def latest(user: AnyUser, place: str, slug: str) -> Run | None:
     """The run this user left here last, where its version is still current."""
     if not user.is_authenticated:
         return None

@@ -17,6 +17,7 @@ from labs.places import Kind, Place
 from labs.releases import run_file
 from labs.releases.run_file import FILE_BYTES_MAX, FORMAT_VERSION
 from labs.runs import RunRequestRefused, faults, known_labs, recordings, versions
+from labs.users import User
 
 CUT_SHORT = "The recording ends early, because the rest did not fit into its file."
 LAYOUTS: tuple[dict[str, Any], ...] = ({"indent": 1}, {"separators": (",", ":")})
@@ -43,7 +44,7 @@ def written(run: Run) -> str:
 
 
 @transaction.atomic
-def read(user: Any, data: bytes) -> Run:
+def read(user: User, data: bytes) -> Run:
     """A run of the user's own from the bytes of a file. The version of the lab that made it checks
     all of it, as if it had been done here. Raises RunRequestRefused.
     """
@@ -86,7 +87,7 @@ def read(user: Any, data: bytes) -> Run:
 
 
 @transaction.atomic
-def read_recording(user: Any, data: bytes) -> tuple[Run, int]:
+def read_recording(user: User, data: bytes) -> tuple[Run, int]:
     """A recording of the user's own, and the moment to open it at. It keeps the version of the
     exercise that made it, unless that code is gone. Raises RunRequestRefused.
     """

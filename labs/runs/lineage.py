@@ -15,6 +15,7 @@ from django.urls import reverse
 from labs.models import Run, RunCommand
 from labs.runs import known_labs
 from labs.runs.rights import rights
+from labs.users import User
 
 RELATIVES_MAX = 40  # of a kind: a student who made more branches finds the rest in the list of runs
 
@@ -55,7 +56,7 @@ def subject(run: Run) -> str:
     )
 
 
-def family(user: Any, run: Run) -> dict[str, Any]:
+def family(user: User, run: Run) -> dict[str, Any]:
     """The run, its parent, what else branched from that, and what branched from the run; oldest
     moments first.
     """
@@ -80,7 +81,7 @@ def parts_at_us(a: Run, b: Run) -> int | None:
     return min(moments) if moments else None
 
 
-def _visible(user: Any, branches: QuerySet[Run]) -> list[Run]:
+def _visible(user: User, branches: QuerySet[Run]) -> list[Run]:
     """Branches that may be seen; a shared copy is what a link shows, not a story of its own."""
     found = (
         branches.filter(share_key=None)

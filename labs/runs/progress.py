@@ -14,19 +14,19 @@ the statement that adds the command takes that back (`labs/runs.py`).
 """
 
 from collections.abc import Iterable
-from typing import Any
 
 from django.db import transaction
 from django.dispatch import Signal
 
 from labs.engine.events import Event, GoalEvent
 from labs.models import ChallengePassed, LabTried, Run
+from labs.users import User
 
 # `run`, a simulated one, has met the challenge that it was started for. Sent in the transaction.
 challenge_passed = Signal()
 
 
-def tried(user: Any, lab: str, place: str) -> None:
+def tried(user: User, lab: str, place: str) -> None:
     """A run was made here: somebody takes part."""
     if place:
         LabTried.objects.bulk_create(
@@ -62,7 +62,7 @@ def record(run: Run, events: Iterable[Event]) -> None:
             challenge_passed.send(Run, run=held)
 
 
-def forget(user: Any) -> None:
+def forget(user: User) -> None:
     """The student begins anew. Runs stay."""
     LabTried.objects.filter(user=user).delete()
     ChallengePassed.objects.filter(user=user).delete()

@@ -8,7 +8,6 @@ or running, and a new one ends the earlier one.
 import uuid
 from dataclasses import astuple
 from datetime import timedelta
-from typing import Any
 
 from django.conf import settings
 from django.contrib.auth import get_user_model
@@ -21,6 +20,7 @@ from labs.real import limits
 from labs.runs import recordings
 from labs.runs.checks import RunRequestRefused
 from labs.sandbox.jail import Availability
+from labs.users import AnyUser
 
 WAITING_MAX = 100
 PLACE_KEPT_S = 60  # after the page has last renewed it
@@ -43,7 +43,7 @@ def status() -> Availability:
     return Availability(*announced) if announced else NO_WORKER
 
 
-def why_not(user: Any) -> str:
+def why_not(user: AnyUser) -> str:
     """Why this user cannot start a cluster now. Empty if they can."""
     if not (found := status()):
         return found.reason
@@ -51,7 +51,7 @@ def why_not(user: Any) -> str:
     return NOT_FOR_GUESTS if is_guest and not settings.REAL_LABS_FOR_GUESTS else ""
 
 
-def check_allowed(user: Any) -> None:
+def check_allowed(user: AnyUser) -> None:
     if why := why_not(user):
         raise RunRequestRefused("no_sandbox", why)
 

@@ -25,6 +25,7 @@ from labs.engine.definition import ENGINE_VERSION, Lab
 from labs.engine.events import AnyEvent, GoalEvent
 from labs.models import RecordedChunk, Recording, Run
 from labs.runs.expiry import select_disposable
+from labs.users import User
 
 SIZE_BYTES_MAX = 16 * 2**20  # before compression: a player holds all of a recording
 RECORDINGS_MAX = 100  # of one user; a new one takes the place of the oldest without a name
@@ -46,7 +47,7 @@ class Span(msgspec.Struct):
 
 @transaction.atomic
 def create(
-    user: Any,
+    user: User,
     lab: Lab,
     *,
     parameters: Mapping[str, Any],

@@ -20,12 +20,12 @@ shows tomorrow what it showed today.
 
 import secrets
 from dataclasses import dataclass
-from typing import Any
 
 from django.conf import settings
 from django.utils.module_loading import import_string
 
 from labs.models import Run
+from labs.users import AnyUser
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,12 +35,12 @@ class Rights:
     manage: bool = False
 
 
-def rights(user: Any, run: Run, key: str = "") -> Rights:
+def rights(user: AnyUser, run: Run, key: str = "") -> Rights:
     """What `user` may do with `run`, holding the share key `key` ("" for none)."""
     return held(user, run, key) or (Rights(view=True) if may_watch(user, run) else Rights())
 
 
-def held(user: Any, run: Run, key: str = "") -> Rights | None:
+def held(user: AnyUser, run: Run, key: str = "") -> Rights | None:
     """What an owner or the holder of a link may do; None for everybody else. Asks no database."""
     if user.is_authenticated and user.is_active and run.owner_id == user.pk:
         return Rights(view=True, act=not run.shared, manage=True)
@@ -54,6 +54,6 @@ def why_no_sharing(run: Run) -> str:
     return str(import_string(settings.LABS_WHY_NO_SHARING)(run))
 
 
-def may_watch(user: Any, run: Run) -> bool:
+def may_watch(user: AnyUser, run: Run) -> bool:
     """Whether the site says that `user` may look on."""
     return bool(user.is_authenticated and import_string(settings.LABS_MAY_WATCH)(user, run))

@@ -23,6 +23,7 @@ from django.utils.module_loading import import_string
 
 from labs import clock
 from labs.queries import compile_once
+from labs.users import AnyUser
 from lessons.access import shared_rows
 from lessons.access.rights import may_write
 from lessons.content.pages import Page
@@ -56,18 +57,18 @@ def find_earliest(openings: Iterable[Opening]) -> Opening:
     return min(openings, key=lambda opening: opening.at.timestamp() if opening.at else 0)
 
 
-def list_openings(user: Any) -> Mapping[str, Opening]:
+def list_openings(user: AnyUser) -> Mapping[str, Opening]:
     """The earliest for each limited lesson, by its number. Like permissions, they are cached on the
     user object, which lasts for one request.
     """
     if not hasattr(user, "lesson_openings"):
         if not user.is_authenticated:
             return {}
-        user.lesson_openings = import_string(settings.LESSONS_OPENINGS)(user)
-    return user.lesson_openings
+        user.lesson_openings = import_string(settings.LESSONS_OPENINGS)(user)  # type: ignore[attr-defined]
+    return user.lesson_openings  # type: ignore[union-attr]
 
 
-def may_read(user: Any, lesson: Lesson) -> bool:
+def may_read(user: AnyUser, lesson: Lesson) -> bool:
     """Whether the user is in its audience now. It may still be unpublished or withdrawn."""
     if not lesson.is_limited or may_write(user):
         return True
@@ -79,7 +80,7 @@ def may_read(user: Any, lesson: Lesson) -> bool:
     return lesson.audience != Audience.DATED or opening.has_come
 
 
-def list_added_anchors(user: Any, lesson: Lesson) -> set[str]:
+def list_added_anchors(user: AnyUser, lesson: Lesson) -> set[str]:
     """The ids of the added pages that are open to the user, with "" if all are. A page waits for
     its date if its host does.
     """
@@ -93,7 +94,7 @@ def list_added_anchors(user: Any, lesson: Lesson) -> set[str]:
     }
 
 
-def is_waiting(user: Any, lesson: Lesson) -> bool:
+def is_waiting(user: AnyUser, lesson: Lesson) -> bool:
     """Whether the user's plans may keep some pages of the lesson from them."""
     if lesson.stores_added_pages:
         return lesson.is_limited and not may_write(user)
@@ -104,7 +105,7 @@ def is_waiting(user: Any, lesson: Lesson) -> bool:
 
 
 def find_held_pages(
-    user: Any, lesson: Lesson, pages: Sequence[Page]
+    user: AnyUser, lesson: Lesson, pages: Sequence[Page]
 ) -> Mapping[Page, Opening | None]:
     """Those of a lesson's pages that none of the user's classes has opened yet. A withheld page has
     no opening, and neither has an added page, because it may be another class's.
@@ -151,7 +152,7 @@ def list_anchors(held: Iterable[Page], pages: Sequence[Page]) -> frozenset[str]:
     return frozenset(hidden.difference(*places.values()))
 
 
-def keep_readable(user: Any, lessons: Iterable[Lesson]) -> list[Lesson]:
+def keep_readable(user: AnyUser, lessons: Iterable[Lesson]) -> list[Lesson]:
     return [lesson for lesson in lessons if may_read(user, lesson)]
 
 
@@ -166,21 +167,21 @@ def _list_published() -> QuerySet[Lesson]:
     return published.defer("published__source")
 
 
-def list_readable(user: Any) -> list[Lesson]:
+def list_readable(user: AnyUser) -> list[Lesson]:
     """The published lessons that the user may read, in order and without their texts."""
     return keep_readable(user, list_published())
 
 
-def list_numbers(user: Any) -> frozenset[str]:
+def list_numbers(user: AnyUser) -> frozenset[str]:
     return frozenset(lesson.number for lesson in list_readable(user))
 
 
-def find_listing_lesson(user: Any, lesson: Lesson, page: Page | None) -> Lesson:
+def find_listing_lesson(user: AnyUser, lesson: Lesson, page: Page | None) -> Lesson:
     """The host of an added page if the user may read it, or else the lesson itself."""
     host = lesson.hosts.get(page.id) if page else None
     return (find_readable(user, host) if host else None) or lesson
 
 
-def find_readable(user: Any, number: str) -> Lesson | None:
+def find_readable(user: AnyUser, number: str) -> Lesson | None:
     lesson = next((lesson for lesson in list_published() if lesson.number == number), None)
     return lesson if lesson and may_read(user, lesson) else None

@@ -7,6 +7,7 @@ from django.contrib import messages
 from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.models import Lesson
 
@@ -15,7 +16,7 @@ KINDS = {" ": "same", "-": "gone", "+": "new", "@": "place"}
 
 
 def build_lesson_context(
-    admin: Any, request: HttpRequest, lesson: Lesson, title: str
+    admin: Any, request: LoggedInRequest, lesson: Lesson, title: str
 ) -> dict[str, Any]:
     return build_site_context(admin, request, title) | {
         "original": lesson,
@@ -25,7 +26,7 @@ def build_lesson_context(
     }
 
 
-def build_site_context(admin: Any, request: HttpRequest, title: str) -> dict[str, Any]:
+def build_site_context(admin: Any, request: LoggedInRequest, title: str) -> dict[str, Any]:
     """Builds the context of an admin page that is not about one lesson."""
     return admin.admin_site.each_context(request) | {
         "opts": Lesson._meta,

@@ -4,10 +4,11 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.authoring.admin_pages import build_lesson_context
 from lessons.content import course_files
@@ -26,7 +27,7 @@ class AudienceForm(forms.Form):
     audience = forms.ChoiceField(choices=Audience.choices)
 
 
-def choose_audience(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
+def choose_audience(admin: Any, request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     rights.require_publisher(request, lesson)
     is_built_in = course_files.is_built_in(lesson.number)
     form = AudienceForm(request.POST or None)

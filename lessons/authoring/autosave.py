@@ -19,16 +19,16 @@ from lessons.models import Draft, Lesson
 @never_cache
 def autosave_draft(request: HttpRequest, number: str) -> JsonResponse:
     """200 {version}, 409 {version, content} with the draft of another page, or 422 {text}."""
-    rights.require_writer(request)
-    if request.POST.get("user") != str(request.user.pk):
+    author = rights.require_writer(request)
+    if request.POST.get("user") != str(author.pk):
         raise PermissionDenied  # somebody else has logged in since the page was opened
     lesson = get_object_or_404(Lesson, number=number)
-    form = SourceForm(lesson, request.POST, mine=drafts.find_draft(lesson, request.user))
+    form = SourceForm(lesson, request.POST, mine=drafts.find_draft(lesson, author))
     if not form.is_valid():
         text = " ".join(str(error) for errors in form.errors.values() for error in errors)
         return JsonResponse({"text": text}, status=422)
     try:
-        draft = drafts.save_if_changed(lesson, request.user, form.cleaned_data)
+        draft = drafts.save_if_changed(lesson, author, form.cleaned_data)
     except drafts.SavedElsewhere as moved:
         theirs = {
             "version": drafts.get_version(moved.draft),

@@ -5,12 +5,12 @@ from bisect import bisect_right
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import Any
 
 from django.template import TemplateDoesNotExist
 from django.template.loader import get_template
 
 from labs.runs.workers import take_turns
+from labs.users import AnyUser
 from lessons.authoring.import_reports import check_missing_pictures, check_speaker_notes
 from lessons.content import blocks, concepts, media, pages, text_limits
 from lessons.content.course_files import anchors_of
@@ -50,7 +50,7 @@ class Checklist:
         return bool(self.errors) and all(error.is_pending for error in self.errors)
 
 
-def check_lesson(lesson: Lesson, source: str, author: Any = None) -> Checklist:
+def check_lesson(lesson: Lesson, source: str, author: AnyUser | None = None) -> Checklist:
     return build_checklist(lesson, source, find_errors(lesson, source), author)
 
 
@@ -77,7 +77,9 @@ def find_errors(lesson: Lesson, source: str) -> list[Problem]:
     return [error for error in errors if not error.is_pending] or errors
 
 
-def build_checklist(lesson: Lesson, source: str, errors: list[Problem], author: Any) -> Checklist:
+def build_checklist(
+    lesson: Lesson, source: str, errors: list[Problem], author: AnyUser | None
+) -> Checklist:
     """Adds the warnings. They survey the variants of every question, which takes seconds, so call
     it only for a page that shows them.
     """
@@ -93,7 +95,7 @@ def build_checklist(lesson: Lesson, source: str, errors: list[Problem], author: 
     )
 
 
-def list_twins(lesson: Lesson, text: Text, author: Any) -> tuple[Problem, ...]:
+def list_twins(lesson: Lesson, text: Text, author: AnyUser | None) -> tuple[Problem, ...]:
     return sort_problems(list(check_twins(lesson, text, author)))
 
 

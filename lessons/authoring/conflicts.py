@@ -6,11 +6,12 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 from django.urls import reverse
 
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.authoring import checklist
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context
@@ -27,7 +28,7 @@ def merge_with_file(lesson: Lesson) -> str:
     )
 
 
-def show_conflict(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
+def show_conflict(admin: Any, request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     if not admin.has_view_permission(request, lesson):
         raise PermissionDenied
     if request.method == "POST":
@@ -45,7 +46,7 @@ def show_conflict(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpRespo
     return TemplateResponse(request, "admin/lessons/choose.html", context)
 
 
-def settle_conflict(request: HttpRequest, lesson: Lesson) -> HttpResponse:
+def settle_conflict(request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     rights.require_publisher(request, lesson)
     choice, revision_numbers = (
         request.POST.get("choice"),
@@ -78,7 +79,7 @@ def settle_conflict(request: HttpRequest, lesson: Lesson) -> HttpResponse:
 
 
 def publish_merge(
-    request: HttpRequest, lesson: Lesson, pending_n: int, published_n: int
+    request: LoggedInRequest, lesson: Lesson, pending_n: int, published_n: int
 ) -> HttpResponse:
     """Publishes the file with the edits. Even without conflicts, the result can have mistakes, such
     as a link to a heading that the file has removed. The editor then shows them.

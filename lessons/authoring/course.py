@@ -8,6 +8,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.authoring.admin_pages import build_site_context
 from lessons.course import modules
@@ -23,7 +24,7 @@ class ModuleForm(forms.Form):
     title = forms.CharField(max_length=100)
 
 
-def manage_course(admin: Any, request: HttpRequest) -> HttpResponse:
+def manage_course(admin: Any, request: LoggedInRequest) -> HttpResponse:
     """Shows and changes the modules. Readers see every change at once, so it needs the right to
     publish.
     """

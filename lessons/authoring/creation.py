@@ -16,6 +16,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.formats import date_format
 
+from labs.users import LoggedInRequest, User
 from lessons.access import rights
 from lessons.authoring import drafts, first_texts, import_reports, import_review
 from lessons.authoring.admin_pages import build_site_context
@@ -158,7 +159,7 @@ def propose_number(request: HttpRequest) -> str:
     return modules.find_free_number(int(module) if module.isdecimal() and len(module) < 3 else None)
 
 
-def start_lesson(admin: Any, request: HttpRequest) -> HttpResponse:
+def start_lesson(admin: Any, request: LoggedInRequest) -> HttpResponse:
     rights.require_writer(request)
     number = propose_number(request)
     new_form, upload_form = NewForm(initial={"number": number}), UploadForm(number)
@@ -185,7 +186,7 @@ def start_lesson(admin: Any, request: HttpRequest) -> HttpResponse:
     return TemplateResponse(request, "admin/lessons/new.html", context)
 
 
-def create_lesson(number: str, title: str, audience: str, *, author: Any) -> Lesson | None:
+def create_lesson(number: str, title: str, audience: str, *, author: User) -> Lesson | None:
     """Creates a lesson, or returns None if somebody has just taken its number."""
     try:
         with transaction.atomic():
@@ -200,7 +201,7 @@ def create_lesson(number: str, title: str, audience: str, *, author: Any) -> Les
         return None
 
 
-def save_upload_as_draft(request: HttpRequest, form: UploadForm) -> Lesson | None:
+def save_upload_as_draft(request: LoggedInRequest, form: UploadForm) -> Lesson | None:
     """Makes the file the user's draft and returns its lesson, or adds an error to the form and
     returns None.
     """

@@ -8,6 +8,7 @@ from django.db import transaction
 from django.http import Http404
 from django.utils import timezone
 
+from labs.users import User
 from lessons.models import Draft, Lesson
 
 
@@ -27,7 +28,7 @@ def get_version(draft: Draft | None) -> dict[str, int]:
 
 
 def lock_draft(
-    lesson: Lesson, author: Any, source: str, saves: int | None, draft_id: int | None
+    lesson: Lesson, author: User, source: str, saves: int | None, draft_id: int | None
 ) -> Draft | None:
     """Locks the author's draft. Raises SavedElsewhere if replacing it would lose text that the form
     never saw.
@@ -44,7 +45,7 @@ def lock_draft(
 @transaction.atomic
 def save_draft(
     lesson: Lesson,
-    author: Any,
+    author: User,
     source: str,
     *,
     base: int,
@@ -66,7 +67,7 @@ def save_draft(
     return rows.get()
 
 
-def save_if_changed(lesson: Lesson, author: Any, data: Mapping[str, Any]) -> Draft | None:
+def save_if_changed(lesson: Lesson, author: User, data: Mapping[str, Any]) -> Draft | None:
     """Saves the data of a `SourceForm` that the author did not ask to save. Changes that were all
     undone leave no draft, which would hide later revisions from its author. Raises SavedElsewhere.
     """
@@ -78,13 +79,13 @@ def save_if_changed(lesson: Lesson, author: Any, data: Mapping[str, Any]) -> Dra
 
 
 @transaction.atomic
-def discard_draft(lesson: Lesson, author: Any, data: Mapping[str, Any]) -> None:
+def discard_draft(lesson: Lesson, author: User, data: Mapping[str, Any]) -> None:
     """Deletes the draft that a `SourceForm` with this data has seen. Raises SavedElsewhere."""
     if draft := lock_draft(lesson, author, data["source"], data["saves"], data["draft_id"]):
         draft.delete()
 
 
-def find_draft(lesson: Lesson, author: Any) -> Draft | None:
+def find_draft(lesson: Lesson, author: User) -> Draft | None:
     return Draft.objects.filter(lesson=lesson, author=author).first()
 
 
@@ -104,7 +105,7 @@ def get_draft_or_404(lesson: Lesson, pk: Any) -> Draft:
     return draft
 
 
-def discard_published(lesson: Lesson, author: Any, data: Mapping[str, Any]) -> None:
+def discard_published(lesson: Lesson, author: User, data: Mapping[str, Any]) -> None:
     """Deletes the draft that was just published, and all others with the same text."""
     with suppress(SavedElsewhere):
         discard_draft(lesson, author, data)

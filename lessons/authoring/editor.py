@@ -7,11 +7,12 @@ from typing import Any
 
 from csp.decorators import csp_replace
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 
 from labs.engine.errors import LabError
+from labs.users import LoggedInRequest, User
 from lessons.access import rights
 from lessons.authoring import audience, checklist, drafts, import_review, presence
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context, diff_lines
@@ -34,7 +35,7 @@ REVISIONS_SHOWN = 8
 
 # The page shows other authors' lessons, and has no skin that would need `unsafe-eval`.
 @csp_replace({"script-src": ["'self'"]})  # type: ignore[arg-type]
-def edit_lesson(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
+def edit_lesson(admin: Any, request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     if request.method == "POST":
         return dispatch_action(admin, request, lesson)
     initial, notice = choose_initial_text(request, lesson)
@@ -54,7 +55,7 @@ def find_line(source: str, anchor: str) -> int | None:
     return (lines | {heading.id: heading.line for heading in text.outline}).get(anchor)
 
 
-def choose_initial_text(request: HttpRequest, lesson: Lesson) -> tuple[dict[str, Any], str]:
+def choose_initial_text(request: LoggedInRequest, lesson: Lesson) -> tuple[dict[str, Any], str]:
     """Returns the form's initial values and a notice. They come from the requested merge, draft or
     revision, else from the author's draft, else from the published text.
     """
@@ -98,7 +99,7 @@ def get_draft_fields(draft: Draft, is_own: bool) -> dict[str, Any]:
     return fields | drafts.get_version(draft if is_own else None)
 
 
-def dispatch_action(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
+def dispatch_action(admin: Any, request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     action = ACTIONS.get(request.POST.get("action", ""))
     rights.require_writer(request)
     form = SourceForm(lesson, request.POST, mine=drafts.find_draft(lesson, request.user))
@@ -115,14 +116,16 @@ def dispatch_action(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpRes
         return render_editor(admin, request, lesson, *describe_dispute(form, moved.draft))
 
 
-def save_draft(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) -> HttpResponse:
+def save_draft(
+    admin: Any, request: LoggedInRequest, lesson: Lesson, form: SourceForm
+) -> HttpResponse:
     drafts.save_draft(lesson, request.user, **form.cleaned_data)
     messages.success(request, "Saved the draft. Readers still see the published text.")
     return redirect("admin:lessons_lesson_change", lesson.pk)
 
 
 def replace_draft(
-    admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm
+    admin: Any, request: LoggedInRequest, lesson: Lesson, form: SourceForm
 ) -> HttpResponse:
     """Settles a dispute in favour of this text. The count says which draft the author was shown."""
     form.cleaned_data["draft_id"] = None
@@ -144,7 +147,7 @@ def describe_dispute(
 
 def save_and_render(
     admin: Any,
-    request: HttpRequest,
+    request: LoggedInRequest,
     lesson: Lesson,
     form: SourceForm,
     context: dict[str, Any],
@@ -162,14 +165,14 @@ def save_and_render(
     return render_editor(admin, request, lesson, refill_form(form, **changed, **version), context)
 
 
-def is_stored(lesson: Lesson, author: Any, source: str) -> bool:
+def is_stored(lesson: Lesson, author: User, source: str) -> bool:
     """Whether the author has only looked at a revision or at a colleague's draft."""
     others = lesson.drafts.exclude(author=author)
     return lesson.revisions.filter(source=source).exists() or others.filter(source=source).exists()
 
 
 def discard_draft(
-    admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm
+    admin: Any, request: LoggedInRequest, lesson: Lesson, form: SourceForm
 ) -> HttpResponse:
     if "saves" not in request.POST:
         form.cleaned_data["saves"] = None  # a script that names no version means any
@@ -184,17 +187,19 @@ def discard_draft(
     return render_editor(admin, request, lesson, refill_form(form, **drafts.get_version(None)))
 
 
-def check_draft(admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm) -> HttpResponse:
+def check_draft(
+    admin: Any, request: LoggedInRequest, lesson: Lesson, form: SourceForm
+) -> HttpResponse:
     results = run_checks(request, lesson, form.cleaned_data["source"])
     return save_and_render(admin, request, lesson, form, results)
 
 
-def run_checks(request: HttpRequest, lesson: Lesson, source: str) -> dict[str, Any]:
+def run_checks(request: LoggedInRequest, lesson: Lesson, source: str) -> dict[str, Any]:
     checked = checklist.check_lesson(lesson, source, request.user)
     return {"checked": checked} | ({} if checked.errors else describe_effects(request, source))
 
 
-def describe_effects(request: HttpRequest, source: str) -> dict[str, Any]:
+def describe_effects(request: LoggedInRequest, source: str) -> dict[str, Any]:
     return {
         "affected": quiz_changes.describe_effects(source, request.user),
         "pages": page_uses.describe_effects(source, request.user),
@@ -202,7 +207,7 @@ def describe_effects(request: HttpRequest, source: str) -> dict[str, Any]:
 
 
 def publish_draft(
-    admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm
+    admin: Any, request: LoggedInRequest, lesson: Lesson, form: SourceForm
 ) -> HttpResponse:
     rights.require_publisher(request, lesson)
     data = form.cleaned_data
@@ -259,7 +264,7 @@ def prepare_new_questions(revision: LessonRevision) -> None:
 
 
 def render_conflict(
-    admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm
+    admin: Any, request: LoggedInRequest, lesson: Lesson, form: SourceForm
 ) -> HttpResponse:
     """Handles a text that somebody else's revision has overtaken. It becomes a draft, and is shown
     beside the newer revision and their common base.
@@ -299,7 +304,7 @@ def load_merge_texts(lesson: Lesson, base: int, source: str) -> tuple[str, str, 
 
 
 def merge_in_editor(
-    admin: Any, request: HttpRequest, lesson: Lesson, form: SourceForm
+    admin: Any, request: LoggedInRequest, lesson: Lesson, form: SourceForm
 ) -> HttpResponse:
     """Merges the form's text with what was published since it was begun."""
     newer = lesson.standing
@@ -330,7 +335,7 @@ def refill_form(form: SourceForm, **changed: Any) -> SourceForm:
 
 def render_editor(
     admin: Any,
-    request: HttpRequest,
+    request: LoggedInRequest,
     lesson: Lesson,
     form: SourceForm,
     extra_context: dict[str, Any] | None = None,

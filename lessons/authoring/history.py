@@ -6,11 +6,12 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.paginator import Paginator
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 from django.urls import reverse
 
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.authoring import checklist, comparison, drafts
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context, diff_lines
@@ -21,7 +22,7 @@ from lessons.publishing import page_uses, revisions
 PER_PAGE = 40
 
 
-def show_history(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
+def show_history(admin: Any, request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     if request.method == "POST":
         return restore_revision(request, lesson)
     all_revisions = lesson.revisions.select_related("author")
@@ -45,7 +46,7 @@ def find_revision(lesson: Lesson, n: str) -> LessonRevision | None:
     return lesson.revisions.filter(n=int(n)).first() if n.isdecimal() and len(n) < 10 else None
 
 
-def restore_revision(request: HttpRequest, lesson: Lesson) -> HttpResponse:
+def restore_revision(request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     """Publishes an old text as the newest revision. It is checked first, because labs and other
     lessons may have changed.
     """

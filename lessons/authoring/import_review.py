@@ -15,6 +15,7 @@ from django.db import transaction
 from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
+from labs.users import LoggedInRequest, User, require_user
 from lessons.authoring.page_editor import pieces, versions, views
 from lessons.authoring.question_forms import as_editor_view
 from lessons.content.media import names_in
@@ -36,7 +37,7 @@ class Import(msgspec.Struct, kw_only=True):
     author: int | None = None  # None in the entries of release 0.8, which are for any author
     is_seen: bool = False
 
-    def is_for(self, user: Any) -> bool:
+    def is_for(self, user: User) -> bool:
         return self.author in (None, user.pk)
 
 
@@ -74,7 +75,7 @@ def delete_unused_files(names: set[str]) -> None:
 
 
 @transaction.atomic
-def record_import(number: str, author: Any, left_out: list[Omission]) -> str:
+def record_import(number: str, author: User, left_out: list[Omission]) -> str:
     """Returns its id. Stores nothing if there is no such lesson, or nothing was left out."""
     if not left_out:
         return ""
@@ -86,18 +87,20 @@ def record_import(number: str, author: Any, left_out: list[Omission]) -> str:
 
 def record_insertion(request: HttpRequest, left_out: list[Omission]) -> str:
     """For an upload of the editor, which names its `lesson`."""
-    return record_import(request.POST.get("lesson", "").replace("\0", ""), request.user, left_out)
+    return record_import(
+        request.POST.get("lesson", "").replace("\0", ""), require_user(request.user), left_out
+    )
 
 
 @transaction.atomic
-def forget_import(number: str, author: Any, id: str) -> None:
+def forget_import(number: str, author: User, id: str) -> None:
     imports = lock_imports(number)
     dropped = [one for one in imports if one.id == id and one.is_for(author)]
     store_imports(number, [one for one in imports if one not in dropped], dropped)
 
 
 @transaction.atomic
-def forget_imports(lesson: Lesson, author: Any) -> None:
+def forget_imports(lesson: Lesson, author: User) -> None:
     """Those of a colleague stay for as long as their draft does."""
     imports = lock_imports(lesson.number)
     others = set(lesson.drafts.exclude(author=author).values_list("author", flat=True))
@@ -107,7 +110,7 @@ def forget_imports(lesson: Lesson, author: Any) -> None:
 
 
 @transaction.atomic
-def mark_seen(lesson: Lesson, user: Any) -> list[Import]:
+def mark_seen(lesson: Lesson, user: User) -> list[Import]:
     """Returns the user's imports."""
     imports = lock_imports(lesson.number)
     own = [one for one in imports if one.is_for(user)]
@@ -118,11 +121,11 @@ def mark_seen(lesson: Lesson, user: Any) -> list[Import]:
     return own
 
 
-def list_imports(lesson: Lesson, user: Any) -> list[Import]:
+def list_imports(lesson: Lesson, user: User) -> list[Import]:
     return [one for one in load_imports(lesson.recent_imports) if one.is_for(user)]
 
 
-def list_unseen(lesson: Lesson, user: Any) -> list[Omission]:
+def list_unseen(lesson: Lesson, user: User) -> list[Omission]:
     unseen = (entry for entry in list_imports(lesson, user) if not entry.is_seen)
     return [omission for entry in unseen for omission in entry.omissions]
 
@@ -160,7 +163,7 @@ def draw_rows(source: str, places: dict[str, Place]) -> Iterator[dict[str, Any]]
 
 
 @as_editor_view
-def review_imports(request: HttpRequest) -> dict[str, Any]:
+def review_imports(request: LoggedInRequest) -> dict[str, Any]:
     """Gives the `source` with the omission `toggled` put in or taken out, whether each is `ticked`,
     and the `rows` of the review unless the page has `drawn` the same omissions.
     """
@@ -179,7 +182,7 @@ def review_imports(request: HttpRequest) -> dict[str, Any]:
 
 
 @as_editor_view
-def screen_paste(request: HttpRequest) -> dict[str, Any]:
+def screen_paste(request: LoggedInRequest) -> dict[str, Any]:
     """Gives the `source` without what is private in the `rows` that were pasted as Markdown.
     They may take the place of an import that was `undone`.
     """

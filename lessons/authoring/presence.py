@@ -3,12 +3,12 @@ sends no heartbeat for a while counts as closed.
 """
 
 from datetime import timedelta
-from typing import Any
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
+from labs.users import User
 from lessons.access import rights
 from lessons.models import Lesson, OpenEditor
 
@@ -16,13 +16,13 @@ BEAT_S = 20
 GONE_S = 70  # three beats lost
 
 
-def record_presence(lesson: Lesson, user: Any) -> None:
+def record_presence(lesson: Lesson, user: User) -> None:
     OpenEditor.objects.update_or_create(
         lesson=lesson, user=user, defaults={"seen_at": timezone.now()}
     )
 
 
-def list_other_editors(lesson: Lesson, user: Any) -> list[str]:
+def list_other_editors(lesson: Lesson, user: User) -> list[str]:
     """Returns their names, sorted."""
     since = timezone.now() - timedelta(seconds=GONE_S)
     editors = (
@@ -36,11 +36,9 @@ def receive_heartbeat(request: HttpRequest, lesson: Lesson) -> HttpResponse:
     """Records that the page is still open, and returns the other editors and the published
     revision.
     """
-    rights.require_writer(request)
-    record_presence(lesson, request.user)
+    user = rights.require_writer(request)
+    record_presence(lesson, user)
     published = lesson.standing.n if lesson.standing is not None else 0
-    response = JsonResponse(
-        {"others": list_other_editors(lesson, request.user), "published": published}
-    )
+    response = JsonResponse({"others": list_other_editors(lesson, user), "published": published})
     response["Cache-Control"] = "no-store"
     return response

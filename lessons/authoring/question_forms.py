@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import asdict
 from functools import wraps
 from itertools import count
-from typing import Any
+from typing import Any, cast
 
 import msgspec
 from django.http import HttpRequest, JsonResponse
@@ -18,6 +18,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
 from labs.engine.errors import LabError
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.concepts import own_concepts
 from lessons.content.front_matter import NUMBER
@@ -45,24 +46,24 @@ from lessons.questions.written import Written
 NAMED = re.compile(r"\{(?:question|quiz)\}[ \t]*(\S+)")
 
 
-def as_dialog_view(view: Callable[[HttpRequest], Any]) -> Callable[..., JsonResponse]:
+def as_dialog_view(view: Callable[[LoggedInRequest], Any]) -> Callable[..., JsonResponse]:
     @require_POST
     @never_cache
     @wraps(view)
     def respond(request: HttpRequest) -> JsonResponse:
         rights.require_writer(request)
         try:
-            return JsonResponse(view(request))
+            return JsonResponse(view(cast(LoggedInRequest, request)))
         except (Refused, msgspec.DecodeError) as refusal:
             return JsonResponse({"text": str(refusal)}, status=422)
 
     return respond
 
 
-def as_editor_view(view: Callable[[HttpRequest], Any]) -> Callable[..., JsonResponse]:
+def as_editor_view(view: Callable[[LoggedInRequest], Any]) -> Callable[..., JsonResponse]:
     @as_dialog_view
     @wraps(view)
-    def respond(request: HttpRequest) -> Any:
+    def respond(request: LoggedInRequest) -> Any:
         if not NUMBER.fullmatch(request.POST.get("number", "")):
             raise Refused("The request does not name a lesson. Load the page again.")
         return view(request)

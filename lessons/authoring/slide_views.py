@@ -12,6 +12,7 @@ from django.http import HttpRequest, JsonResponse
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
+from labs.users import LoggedInRequest, require_user
 from lessons.authoring import creation, drafts, first_texts, import_reports, import_review, uploads
 from lessons.authoring.question_forms import as_dialog_view
 from lessons.media import store
@@ -70,7 +71,7 @@ def start_from_slides(request: HttpRequest) -> JsonResponse:
         except importing.RunningText as refusal:
             return {"runningText": str(refusal)}
         lesson = create_lesson(request, document, PurePath(name))
-        import_review.record_import(lesson.number, request.user, document.omissions)
+        import_review.record_import(lesson.number, require_user(request.user), document.omissions)
         url = reverse("admin:lessons_lesson_change", args=[lesson.pk])
         return {"url": url if is_attached else f"{url}#imported-slides"}
 
@@ -82,19 +83,20 @@ def create_lesson(request: HttpRequest, document: Document, path: PurePath) -> L
     number, title = creation.propose_number(request), (document.title or path.stem)[:200]
     chosen = request.POST.get("audience", "")
     audience = chosen if chosen in Audience.values else Audience.DATED
-    lesson = creation.create_lesson(number, title, audience, author=request.user)
+    author = require_user(request.user)
+    lesson = creation.create_lesson(number, title, audience, author=author)
     if lesson is None:
         raise store.Refused("Somebody has just begun a lesson with this number. Upload it again.")
     source = first_texts.write_source(number, title, f"{document.text}\n")
     if document.pages:
         source = first_texts.mark_pages(source, document.pages)
-    draft = drafts.save_draft(lesson, request.user, source, base=0, saves=None)
+    draft = drafts.save_draft(lesson, author, source, base=0, saves=None)
     import_reports.store_report(draft, document.report)
     return lesson
 
 
 @as_dialog_view
-def suggest_for_slides(request: HttpRequest) -> dict[str, Any]:
+def suggest_for_slides(request: LoggedInRequest) -> dict[str, Any]:
     """A list of figures for each of the `texts`."""
     texts = msgspec.json.decode(request.POST.get("texts", ""), type=Texts)
     found = suggest_figures(

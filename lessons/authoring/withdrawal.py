@@ -7,11 +7,12 @@ from typing import Any
 from django.conf import settings
 from django.contrib import messages
 from django.db.models import Count
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 from django.utils.module_loading import import_string
 
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.authoring import checklist
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context
@@ -24,7 +25,7 @@ from lessons.publishing import importing, revisions
 PLANNED = "Somebody else's class plans this lesson, so only an administrator can withdraw it."
 
 
-def show_withdrawal(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpResponse:
+def show_withdrawal(admin: Any, request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     rights.require_publisher(request, lesson)
     if request.method == "POST":
         return withdraw_or_republish(request, lesson)
@@ -42,7 +43,7 @@ def show_withdrawal(admin: Any, request: HttpRequest, lesson: Lesson) -> HttpRes
     return TemplateResponse(request, "admin/lessons/withdraw.html", context)
 
 
-def count_planners(lesson: Lesson, request: HttpRequest) -> int:
+def count_planners(lesson: Lesson, request: LoggedInRequest) -> int:
     """Counts the classes of other instructors that have the lesson in their plan."""
     return int(import_string(settings.LESSONS_COUNT_PLANNERS)(lesson, request.user))
 
@@ -61,7 +62,7 @@ def find_linking_lessons(lesson: Lesson) -> list[Lesson]:
     ]
 
 
-def withdraw_or_republish(request: HttpRequest, lesson: Lesson) -> HttpResponse:
+def withdraw_or_republish(request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     back = redirect("admin:lessons_lesson_change", lesson.pk)
     base = request.POST.get("base", "")
     revision_number = int(base) if base.isdecimal() and len(base) < 10 else 0

@@ -8,10 +8,11 @@ but a section with a whole quiz may hold nothing else, so there its concepts dec
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from django.urls import reverse
 
+from labs.users import AnyUser
 from lessons.access import readers
 from lessons.concepts import own_concepts
 from lessons.content import concepts
@@ -41,7 +42,7 @@ class Place(NamedTuple):
 class PassageFinder:
     """For one request. Its queries do not grow with the questions."""
 
-    user: Any
+    user: AnyUser
 
     @cached_property
     def lessons(self) -> dict[str, Lesson]:

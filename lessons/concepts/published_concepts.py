@@ -4,8 +4,8 @@ and the labs that show it.
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from typing import Any
 
+from labs.users import AnyUser
 from lessons.access import readers
 from lessons.concepts import own_concepts
 from lessons.content.blocks import LabBlock
@@ -40,7 +40,7 @@ class ConceptLab:
 
 
 def load_readable_concepts(
-    user: Any = readers.VISITOR, slugs: Collection[str] | None = None
+    user: AnyUser = readers.VISITOR, slugs: Collection[str] | None = None
 ) -> Mapping[str, Taught]:
     """Returns the concepts that the user may read, by slug and in the order of the course."""
     known = own_concepts.list_concepts() if slugs is None else own_concepts.find_concepts(slugs)

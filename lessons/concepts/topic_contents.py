@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from labs.users import AnyUser
 from lessons.access import readers
 from lessons.concepts import published_concepts
 from lessons.concepts.published_concepts import Taught
@@ -53,7 +54,7 @@ class TopicContents:
     """For one request. Each part is read when it is first needed."""
 
     topic: Topic
-    user: Any
+    user: AnyUser
 
     @cached_property
     def readable(self) -> dict[str, Taught]:

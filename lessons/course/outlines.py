@@ -12,6 +12,7 @@ from typing import Any
 
 from django.urls import reverse
 
+from labs.users import AnyUser
 from lessons.access import readers
 from lessons.content.blocks import GuideBlock
 from lessons.content.links import name_link_targets
@@ -154,7 +155,7 @@ def add_history(shape: Shape, lesson: Lesson) -> Shape:
     return replace(shape, moved=moved, route_additions=lesson.route_additions, hosts=lesson.hosts)
 
 
-def load_open_shape(user: Any, lesson: Lesson) -> Shape:
+def load_open_shape(user: AnyUser, lesson: Lesson) -> Shape:
     """Returns the shape without the pages that the user's plans still hold back."""
     shape = load_shape(lesson)
     held = readers.find_held_pages(user, lesson, shape.pages)
@@ -182,13 +183,13 @@ def load_open_shape(user: Any, lesson: Lesson) -> Shape:
     )
 
 
-def list_hidden_anchors(user: Any, lesson: Lesson) -> frozenset[str]:
+def list_hidden_anchors(user: AnyUser, lesson: Lesson) -> frozenset[str]:
     """Those of the pages that are held back. It loads no shape unless the user waits for one."""
     is_waiting = readers.is_waiting(user, lesson) and lesson.published_id is not None
     return load_open_shape(user, lesson).hidden if is_waiting else frozenset()
 
 
-def may_read_quiz(user: Any, quiz: Quiz) -> bool:
+def may_read_quiz(user: AnyUser, quiz: Quiz) -> bool:
     """Whether the page on which it stands is open to the user. That of a task stands on none."""
     lesson = quiz.lesson
     if lesson is None:

@@ -11,6 +11,7 @@ from django.db.models import F, Q, QuerySet
 from django.dispatch import Signal
 
 from labs.queries import compile_once, match_any
+from labs.users import AnyUser, User
 from lessons.access import readers
 from lessons.content import blocks, quizzes, text_limits
 from lessons.content.expiry import expiring_cache
@@ -40,7 +41,7 @@ slots_changing = Signal()
 questions_changed = Signal()
 
 
-def publish_quizzes(lesson: Lesson, text: Text, editor: Any = None) -> None:
+def publish_quizzes(lesson: Lesson, text: Text, editor: User | None = None) -> None:
     """Stores the questions and quizzes of a text that readers see from now on. The caller holds the
     lesson's row.
     """
@@ -80,7 +81,7 @@ def withdraw_quizzes(lesson: Lesson) -> None:
 
 
 def store_questions(
-    lesson: Lesson | None, questions: Sequence[model.Question], editor: Any = None
+    lesson: Lesson | None, questions: Sequence[model.Question], editor: User | None = None
 ) -> None:
     """Give each question its row, with this text as the current version. A text that was asked
     before is the version it was. The number of queries does not grow with the questions.
@@ -211,7 +212,7 @@ def build_slots(block: blocks.QuizBlock, text: Text | None = None) -> list[dict[
     return slots + resolve_references(block, text or Text())[0]
 
 
-def list_quizzes(user: Any, name: str | None = None) -> list[Quiz]:
+def list_quizzes(user: AnyUser, name: str | None = None) -> list[Quiz]:
     """Those of the lessons that the user may read, or only the one with this name."""
     asked = public_questions.list_asked_quizzes() if name is None else _list_named(name)
     return [quiz for quiz in asked if may_read_quiz(user, quiz)]
@@ -222,7 +223,7 @@ def _list_named(name: str) -> QuerySet[Quiz]:
     return public_questions.select_asked_quizzes().filter(name=name)
 
 
-def find_concept_quizzes(slug: str, user: Any = readers.VISITOR) -> list[tuple[Quiz, int]]:
+def find_concept_quizzes(slug: str, user: AnyUser = readers.VISITOR) -> list[tuple[Quiz, int]]:
     """Finds the quizzes that may ask about a concept, and counts their questions about it."""
     uids = set(
         Question.objects.filter(current__concepts__contains=[slug]).values_list("uid", flat=True)

@@ -9,6 +9,7 @@ from typing import Any
 from django.conf import settings
 from django.utils.module_loading import import_string
 
+from labs.users import User
 from lessons.content.text import Text, parse
 from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion, Quiz
@@ -26,7 +27,7 @@ class Change:
     versions: tuple[QuestionVersion, ...] = ()  # of its changed questions, not stored yet
 
 
-def describe_effects(source: str, asker: Any = None) -> list[str]:
+def describe_effects(source: str, asker: User | None = None) -> list[str]:
     """Writes a paragraph for each schedule that publishing this valid text affects, with its
     attempts. Call it before publishing. Without an `asker`, it writes for the site's operator.
     """

@@ -14,6 +14,7 @@ from typing import Any
 
 from django.db.models import Func, Q, QuerySet
 
+from labs.users import AnyUser, User
 from lessons.access import readers
 from lessons.access.snapshots import read_once
 from lessons.course import outlines
@@ -45,7 +46,7 @@ class Shortage(LookupError):
 
 
 def select_public(
-    user: Any = readers.VISITOR, among: Collection[str] | None = None
+    user: AnyUser = readers.VISITOR, among: Collection[str] | None = None
 ) -> QuerySet[Question]:
     """The questions that the user can practise in a lesson. With `among`,
     only the quizzes that mention one of those ids are read.
@@ -58,18 +59,18 @@ def select_public(
     return Question.objects.filter(public_questions.IS_PUBLIC, uid__in=uids)
 
 
-def list_public(user: Any) -> list[PublicQuestion]:
+def list_public(user: AnyUser) -> list[PublicQuestion]:
     """The same questions, without a query for their rows."""
     uids = _collect_uids(user, public_questions.list_asked_quizzes())
     return [question for question in public_questions.list_questions() if question.uid in uids]
 
 
-def _collect_uids(user: Any, quizzes: Iterable[Quiz]) -> set[str]:
+def _collect_uids(user: AnyUser, quizzes: Iterable[Quiz]) -> set[str]:
     readable = (one for one in quizzes if not one.is_exam and outlines.may_read_quiz(user, one))
     return {uid for quiz in readable for uid in quiz.uids - quiz.borrowed_uids}
 
 
-def select_usable(instructor: Any) -> QuerySet[Question]:
+def select_usable(instructor: User) -> QuerySet[Question]:
     """The questions that an instructor may see in the bank and put into an exam."""
     alone = Q(stands_alone=True, is_withdrawn=False) & (Q(owner=instructor) | Q(is_shared=True))
     in_own_lesson = Q(lesson__held_by=instructor) | Q(lesson__published__author=instructor)

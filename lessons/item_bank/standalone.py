@@ -7,11 +7,11 @@ over. They are random, so they say nothing about a colleague's questions.
 import secrets
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any
 
 from django.db import transaction
 from django.db.models import ProtectedError, Q, QuerySet
 
+from labs.users import User
 from lessons.conversion.refusal import Refused
 from lessons.item_bank import question_store
 from lessons.models import Question, Quiz
@@ -24,7 +24,7 @@ STALE = (
 
 
 @transaction.atomic
-def add_questions(owner: Any, questions: Sequence[model.Question]) -> list[str]:
+def add_questions(owner: User, questions: Sequence[model.Question]) -> list[str]:
     """Returns their new ids. Each is read again, because a type may put the id into its spec."""
     named = [
         question_store.parse_question(f"q_{secrets.token_hex(6)}", question.source)
@@ -34,7 +34,7 @@ def add_questions(owner: Any, questions: Sequence[model.Question]) -> list[str]:
     return [question.uid for question in named]
 
 
-def store_new(owner: Any, named: Sequence[model.Question]) -> None:
+def store_new(owner: User | None, named: Sequence[model.Question]) -> None:
     Question.objects.bulk_create(
         Question(
             uid=question.uid, type=question.type, owner=owner, stands_alone=True, is_private=True
@@ -45,7 +45,7 @@ def store_new(owner: Any, named: Sequence[model.Question]) -> None:
 
 
 @transaction.atomic
-def revise_question(row: Question, question: model.Question, base: str, editor: Any) -> None:
+def revise_question(row: Question, question: model.Question, base: str, editor: User) -> None:
     """`base` is the number of the version with which the edit began. Raises Refused."""
     current = Question.objects.select_for_update(no_key=True).get(pk=row.pk).current
     if current is None or str(current.n) != base:
@@ -63,7 +63,7 @@ def select_quizzes(uid: str) -> QuerySet[Quiz]:
     )
 
 
-def delete_unused(owner: Any) -> None:
+def delete_unused(owner: User) -> None:
     """Deletes the owner's questions that no colleague, exam or attempt needs."""
     asked = {uid for quiz in Quiz.objects.only("slots") for uid in quiz.uids}
     own = Question.objects.filter(Q(is_shared=False) | Q(is_withdrawn=True), owner=owner)

@@ -4,12 +4,11 @@ The questions of a quiz follow the rules of classes, which lessons do not know, 
 `LESSONS_MAY_SEE_QUESTION_FILE` names decides about their files.
 """
 
-from typing import Any
-
 from django.conf import settings
 from django.db.models import Q
 from django.utils.module_loading import import_string
 
+from labs.users import AnyUser
 from lessons.access import readers
 from lessons.access.rights import may_write
 from lessons.content.media import address_of, names_in
@@ -23,7 +22,7 @@ def is_public(name: str) -> bool:
     return may_see(readers.VISITOR, name)
 
 
-def may_see(user: Any, name: str) -> bool:
+def may_see(user: AnyUser, name: str) -> bool:
     if may_write(user) and name not in list_private_files(user, name):
         return True
     naming = Lesson.objects.filter(published__source__contains=f"media:{name}")
@@ -36,7 +35,7 @@ def may_see(user: Any, name: str) -> bool:
     return import_string(settings.LESSONS_MAY_SEE_QUESTION_FILE)(user, name)
 
 
-def list_private_files(author: Any, name: str = "") -> set[str]:
+def list_private_files(author: AnyUser, name: str = "") -> set[str]:
     """The files that only colleagues' unshared questions show, which are the only ones that an
     author cannot see. With a `name`, the result is right only about that file.
     """
@@ -53,7 +52,7 @@ def list_private_files(author: Any, name: str = "") -> set[str]:
     return private
 
 
-def is_on_page(name: str, text: Text, user: Any, lesson: Lesson) -> bool:
+def is_on_page(name: str, text: Text, user: AnyUser, lesson: Lesson) -> bool:
     """A lesson's page shows nothing of an exam, and only the title of another quiz."""
     starts = {quiz.line for quiz in text.quizzes}
     hidden = {line for span in text.spans if span.start in starts for line in span}

@@ -18,6 +18,7 @@ from labs import clock
 from labs.models import LabTried
 from labs.queries import compile_once, take_first
 from labs.runs import progress as lab_progress
+from labs.users import User
 from lessons.access import readers
 from lessons.course.outlines import Shape, load_open_shape, load_shape
 from lessons.models import GuideDone, Lesson, LessonPlace, Prediction, SectionRead
@@ -59,7 +60,7 @@ class Reading:
 
 
 def record_reading(
-    user: Any,
+    user: User,
     lesson: Lesson,
     sections: Collection[str] = (),
     guides: Collection[str] = (),
@@ -82,7 +83,7 @@ def record_reading(
     return len(read) + len(finished)
 
 
-def record_predictions(user: Any, lesson: Lesson, choices: Sequence[str]) -> int:
+def record_predictions(user: User, lesson: Lesson, choices: Sequence[str]) -> int:
     """Keeps the reader's first answer to each question, and returns how many of the `choices` the
     lesson has. Each is the key of a prediction and the index of an answer, as in `0f3a9c:1`.
     """
@@ -97,7 +98,7 @@ def record_predictions(user: Any, lesson: Lesson, choices: Sequence[str]) -> int
     return len(rows)
 
 
-def mark_lesson_read(user: Any, lesson: Lesson) -> None:
+def mark_lesson_read(user: User, lesson: Lesson) -> None:
     """Marks every section that is not optional as read."""
     record_reading(user, lesson, sections={id for id, _ in load_shape(lesson).sections})
     record_visit(user, lesson)
@@ -159,7 +160,7 @@ def apply_splits(lesson: Lesson, sections: Collection[str], applied: int) -> set
     return updated
 
 
-def record_visit(user: Any, lesson: Lesson, **changes: Any) -> None:
+def record_visit(user: User, lesson: Lesson, **changes: Any) -> None:
     """Records that the reader is in this lesson now, and in which `section` if that is known."""
     LessonPlace.objects.bulk_create(
         [LessonPlace(user=user, lesson=lesson, seen_at=clock.now(), **changes)],
@@ -172,7 +173,7 @@ def record_visit(user: Any, lesson: Lesson, **changes: Any) -> None:
         SectionRead.objects.get_or_create(user=user, lesson=lesson, section="")
 
 
-def find_resume_section(user: Any, progress: Reading) -> Part | None:
+def find_resume_section(user: User, progress: Reading) -> Part | None:
     """Finds the section where the reader left this lesson, unless it is the first or all
     are read.
     """
@@ -187,7 +188,7 @@ def _list_place(user: int, lesson: Lesson) -> QuerySet[LessonPlace]:
     return LessonPlace.objects.filter(user=user, lesson=lesson)
 
 
-def find_last_place(user: Any) -> LessonPlace | None:
+def find_last_place(user: User) -> LessonPlace | None:
     """Finds where the reader was last, in a lesson that they have begun and that can still be
     opened. Opening a lesson does not begin it: reading a section or trying one of its labs does.
     """
@@ -214,7 +215,7 @@ def select_begun_places() -> QuerySet[LessonPlace]:
 
 
 @transaction.atomic
-def reset_progress(user: Any) -> None:
+def reset_progress(user: User) -> None:
     """Deletes the reader's progress. Their runs and submitted work stay."""
     for model in (SectionRead, GuideDone, Prediction, LessonPlace):
         model._default_manager.filter(user=user).delete()
@@ -230,7 +231,7 @@ def list_published(numbers: Collection[str] | None = None) -> list[Lesson]:
     return [lesson for lesson in readers.list_published() if lesson.number in numbers]
 
 
-def load_reading(user: Any, lesson: Lesson) -> Reading:
+def load_reading(user: User, lesson: Lesson) -> Reading:
     shape = load_open_shape(user, lesson)
     return build_reading(lesson, shape, set(_list_sections(user.pk)), set(_list_guides(user.pk)))
 

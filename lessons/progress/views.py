@@ -2,18 +2,17 @@
 progress. The page that shows it is in `academy.learning`.
 """
 
-from typing import Annotated, Any
+from typing import Annotated
 
 import msgspec
-from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
-from django.utils.module_loading import import_string
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
+from labs.users import LoggedInRequest, User, ensure_user
 from lessons.access import readers
 from lessons.progress import tracking
 from lessons.progress.tracking import SECTION_COOKIE
@@ -77,7 +76,7 @@ def receive_report(request: HttpRequest) -> JsonResponse:
     return JsonResponse({"kept": store_report(request.user, report)})
 
 
-def store_report(user: Any, report: Report) -> int:
+def store_report(user: User, report: Report) -> int:
     numbers = {*report.lessons, *([report.at.lesson] if report.at else [])}
     kept = 0
     for lesson in readers.keep_readable(user, tracking.list_published(numbers)):
@@ -98,7 +97,7 @@ def mark_as_read(request: HttpRequest, number: str) -> HttpResponse:
     lesson = readers.find_readable(request.user, number)
     if lesson is None:
         raise Http404(f"There is no lesson {number}.")
-    user: Any = import_string(settings.LABS_ENSURE_USER)(request)
+    user = ensure_user(request)
     tracking.mark_lesson_read(user, lesson)
     messages.success(request, f"Lesson {lesson} is marked as read.")
     return redirect("learning:next")
@@ -107,7 +106,7 @@ def mark_as_read(request: HttpRequest, number: str) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def reset_progress(request: HttpRequest) -> HttpResponse:
+def reset_progress(request: LoggedInRequest) -> HttpResponse:
     """Asks for confirmation, and then deletes the reader's progress."""
     if request.method != "POST":
         return render(request, "lessons/reset.html")

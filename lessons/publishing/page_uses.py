@@ -12,6 +12,7 @@ from django.conf import settings
 from django.utils.module_loading import import_string
 from django.utils.text import get_text_list
 
+from labs.users import User
 from lessons.content.page_changes import CoursePage, PageChange
 from lessons.content.text import Text, parse
 from lessons.course import outlines
@@ -43,7 +44,7 @@ class PageEffects:
 
 
 def describe_effects(
-    source: str, asker: Any = None, upcoming: Mapping[str, Text] | None = None
+    source: str, asker: User | None = None, upcoming: Mapping[str, Text] | None = None
 ) -> PageEffects:
     """Call it before publishing this valid text. Without an `asker`, it names every class."""
     text = parse(source)
@@ -71,7 +72,7 @@ def describe_effects(
 
 
 def list_uses(
-    source: str, shapes: Mapping[str, outlines.Shape], asker: Any
+    source: str, shapes: Mapping[str, outlines.Shape], asker: User | None
 ) -> Iterator[tuple[str, str]]:
     """Pairs of a page's name, or a whole lesson's number, and the words for its user."""
     for route in list_following_routes(source):

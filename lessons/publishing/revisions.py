@@ -7,7 +7,7 @@ published itself, merged, or turned down. A lesson that was withdrawn comes back
 publishes it: what a file brings until then waits.
 """
 
-from typing import Any, Literal
+from typing import Literal
 
 from django.conf import settings
 from django.db import transaction
@@ -15,6 +15,7 @@ from django.db.models import Max
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
+from labs.users import AnyUser, User, require_user
 from lessons.concepts import own_concepts
 from lessons.content import line_ends
 from lessons.content.merge import Hunk, hunks
@@ -88,7 +89,7 @@ def publish_edit(
     lesson: Lesson,
     source: str,
     *,
-    author: Any,
+    author: AnyUser | None,
     base: int,
     note: str = "",
     settles: int | None = None,
@@ -110,6 +111,7 @@ def publish_edit(
     if lesson.published is not None and lesson.published.sha256 == sha256_of(source):
         lesson.save(update_fields=["common", "pending"])
         return lesson.published
+    author = require_user(author) if author else None
     revision = add_revision(lesson, source, origin=Origin.ADMIN, author=author, note=note)
     publish_revision(lesson, revision, keep_pending=True)
     return revision
@@ -208,7 +210,7 @@ def lock_lesson(pk: int) -> Lesson:
 
 
 def add_revision(
-    lesson: Lesson, source: str, *, origin: str, author: Any = None, note: str = ""
+    lesson: Lesson, source: str, *, origin: str, author: User | None = None, note: str = ""
 ) -> LessonRevision:
     """Creates the next revision. The caller holds the lesson's row."""
     newest = lesson.revisions.aggregate(n=Max("n"))["n"] or 0

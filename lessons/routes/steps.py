@@ -9,7 +9,6 @@ the route's pages were deleted or moved.
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from typing import Any
 
 from django.urls import reverse
 
@@ -21,6 +20,7 @@ from labs.runs import known_labs
 from labs.studio import library
 from labs.studio.incidents.files import OWN_SHOP, OWN_SHOP_TITLE, load_library
 from labs.studio.ladder import list_chapters
+from labs.users import AnyUser
 from lessons.content.course_files import is_built_in
 from lessons.content.pages import Page
 from lessons.content.quiz_display import Display, make_title
@@ -78,7 +78,7 @@ class Step:
         return (brief.chapter or None) if brief else None
 
 
-def outline_open_pages(user: Any, lessons: Iterable[Lesson]) -> tuple[Outline, ...]:
+def outline_open_pages(user: AnyUser, lessons: Iterable[Lesson]) -> tuple[Outline, ...]:
     """Without the pages that are held back from this user."""
     published = (lesson for lesson in lessons if lesson.published)
     return tuple(make_outline(lesson, load_open_shape(user, lesson)) for lesson in published)

@@ -11,12 +11,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import reduce
 from operator import or_
-from typing import Any
 
 from django.db.models import QuerySet
 
 from labs import runs
 from labs.pages.gallery import list_offered_figures
+from labs.users import User
 from lessons.concepts import own_concepts
 from lessons.content.blocks import LabBlock, PictureBlock
 from lessons.content.pages import find_anchors, section_at
@@ -56,7 +56,7 @@ class Suggestion:
     alt: str
 
 
-def suggest_figures(texts: Sequence[str], user: Any) -> list[list[Suggestion]]:
+def suggest_figures(texts: Sequence[str], user: User) -> list[list[Suggestion]]:
     """For each text, the best figure or none. A text begins with its title, as a sentence."""
     entries = queries.select_readable(user)
     return [choose_figures(text[:TEXT_MAX], entries) for text in texts]

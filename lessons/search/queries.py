@@ -27,6 +27,7 @@ from django.urls import reverse
 from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
 
+from labs.users import AnyUser
 from lessons.access import readers
 from lessons.concepts import own_concepts
 from lessons.concepts.published_concepts import load_readable_concepts
@@ -105,7 +106,7 @@ class Term:
     worth: float
 
 
-def search_entries(words: str, user: Any = readers.VISITOR) -> SearchResults:
+def search_entries(words: str, user: AnyUser = readers.VISITOR) -> SearchResults:
     """Finds the best `SHOWN_MAX` entries for at most `LENGTH_MAX` characters, best first."""
     entries = select_readable(user)
     if OPERATORS.search(words):
@@ -132,7 +133,7 @@ def build_results(
     return SearchResults(words=words, meant=meant, count=len(topics) + len(chosen), results=results)
 
 
-def find_topics(words: str, user: Any) -> tuple[Result, ...]:
+def find_topics(words: str, user: AnyUser) -> tuple[Result, ...]:
     """The topics that these words ask for, if the user may read one of their concepts."""
     topics = list_topics()
     names = (REVISING, *(name for topic in topics for name in (topic.name, *topic.search)))
@@ -156,7 +157,7 @@ def stem_phrases(phrases: tuple[str, ...]) -> dict[str, set[str]]:
     return {phrase: set(stems) for phrase, stems in stem_words(list(phrases)).items()}
 
 
-def select_readable(user: Any) -> QuerySet[SearchEntry]:
+def select_readable(user: AnyUser) -> QuerySet[SearchEntry]:
     lessons = readers.list_readable(user)
     entries = SearchEntry.objects.filter(Q(lesson__isnull=True) | Q(lesson__in=lessons))
     for lesson in lessons:

@@ -10,6 +10,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.safestring import SafeString, mark_safe
 
+from labs.users import AnyUser
 from lessons.access import readers
 from lessons.concepts import published_concepts
 from lessons.content import terms
@@ -34,7 +35,7 @@ class Defined(template.Node):
         return mark_safe(html + definitions(slugs, user))  # noqa: S308 (both are HTML)
 
 
-def definitions(slugs: Collection[str], user: Any) -> str:
+def definitions(slugs: Collection[str], user: AnyUser) -> str:
     """Only of concepts that the user may read."""
     shown = published_concepts.load_readable_concepts(user, slugs)
     found = [shown[slug] for slug in slugs if slug in shown]

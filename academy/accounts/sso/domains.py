@@ -20,6 +20,8 @@ from allauth.socialaccount.models import SocialAccount
 from django.conf import settings
 from django.db.models import Q, QuerySet
 
+from academy.accounts.models import User
+
 GOOGLE = "accounts.google.com"
 # Anybody can get an account at these. The last is Microsoft's tenant of personal accounts.
 PUBLIC = {
@@ -110,7 +112,7 @@ def list_names(data: Mapping[str, str]) -> set[str]:
     return names | {name} if name and domain in domains[:1] else names
 
 
-def load_names(user: Any) -> set[str]:
+def load_names(user: User) -> set[str]:
     identities = select_identities().filter(user=user) if settings.OIDC_DOMAINS else []
     return {name for identity in identities for name in list_names(identity.extra_data)}
 

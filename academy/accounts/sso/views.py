@@ -1,5 +1,3 @@
-from typing import Any
-
 from allauth.core.ratelimit import consume_or_429
 from django.conf import settings
 from django.contrib import messages
@@ -12,6 +10,7 @@ from django.views.decorators.http import require_GET, require_http_methods, requ
 from academy.accounts import recent_login, redirects
 from academy.accounts.sso import domains
 from academy.accounts.views import step_aside
+from labs.users import LoggedInRequest
 
 
 def require_provider() -> None:
@@ -42,12 +41,12 @@ def callback(request: HttpRequest) -> HttpResponse:
 @never_cache
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def connection(request: HttpRequest) -> HttpResponse:
+def connection(request: LoggedInRequest) -> HttpResponse:
     """Connect the school's login to the account that is logged in, or disconnect it."""
     require_provider()
     from academy.accounts.sso import provider
 
-    user: Any = request.user
+    user = request.user
     if user.is_guest:
         return redirect("account_login")
     identities = domains.select_identities().filter(user=user)

@@ -33,7 +33,7 @@ def real_classes() -> int:
 
 
 @transaction.atomic
-def class_of(name: str, instructor: Any) -> SchoolClass:
+def class_of(name: str, instructor: User) -> SchoolClass:
     """The class of this name, made where there is none. Nobody joins it by code."""
     found = SchoolClass.objects.filter(name=named(name), archived_at=None).order_by("pk").first()
     if found is None:

@@ -17,6 +17,7 @@ from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.classes.models import SchoolClass
 from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.attempts.lifecycle import Sent
@@ -127,7 +128,7 @@ class Sitting:
     """One student's attempt. `truths`: uid -> the choice that is right, whatever the key says."""
 
     student: Student
-    user: Any
+    user: User
     quiz: Quiz
     school_class: SchoolClass
     truths: Mapping[str, str] = field(default_factory=dict)

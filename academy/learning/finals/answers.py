@@ -13,11 +13,13 @@ from typing import Any, NamedTuple
 
 from django.db.models.fields.json import KT
 
+from academy.accounts.models import User
 from academy.learning.finals.evidence import Answer
 from academy.learning.finals.papers import Final
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, AttemptItem, State
 from academy.quizzes.schedules.visibility import list_being_written
+from labs.users import require_user
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions.model import VARIANT
@@ -37,7 +39,7 @@ def collect_answers(final: Final) -> Sample:
     newest = next((attempt for attempt in marked if not attempt.is_decider), None)
     if newest is None:
         return Sample([], [], 0)
-    user = final.summary.path.user
+    user = require_user(final.summary.path.user)
     fresh = find_fresh_items(user)
     size = newest.items.count()
     attempts: list[Attempt] = []
@@ -67,7 +69,7 @@ def collect_answers(final: Final) -> Sample:
     return Sample(answers, attempts, size - len(fresh[newest.pk]))
 
 
-def find_fresh_items(user: Any) -> defaultdict[uuid.UUID, set[int]]:
+def find_fresh_items(user: User) -> defaultdict[uuid.UUID, set[int]]:
     """By attempt, the items whose key no final had recently shown, on any route."""
     items = AttemptItem.objects.filter(attempt__user=user, attempt__state__in=OVER)
     rows = (

@@ -13,6 +13,7 @@ from academy.learning.finals.answers import (
 from academy.learning.finals.papers import Final
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.site.refusals import Refused
+from labs.users import require_user
 from lessons.item_bank import selection
 from lessons.item_bank.ranking import Candidate, rank_candidates
 
@@ -42,7 +43,9 @@ def list_spent_questions(final: Final) -> set[str]:
         attempt__submitted_at__gte=path.now - KEY_REMEMBERED_FOR,
         question_version__has_fixed_key=True,
     )
-    items = AttemptItem.objects.filter(attempt__user=path.user).exclude(attempt__final_of="")
+    items = AttemptItem.objects.filter(attempt__user=require_user(path.user)).exclude(
+        attempt__final_of=""
+    )
     spent = items.filter(is_recent | is_known)
     return set(spent.values_list("question_version__question__uid", flat=True))
 
@@ -58,7 +61,8 @@ def begin_deciders(final: Final) -> Attempt:
         min(rank_candidates(candidates, [], selection.generate_seed()), key=rate_guessing).uid
         for candidates in undecided.values()
     ]
-    return reviews.ask_questions(final.summary.path.user, uids, is_retry=True, final_of=final.key)
+    user = require_user(final.summary.path.user)
+    return reviews.ask_questions(user, uids, is_retry=True, final_of=final.key)
 
 
 def rate_guessing(candidate: Candidate) -> tuple[bool, float]:

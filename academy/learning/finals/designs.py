@@ -10,6 +10,7 @@ from academy.studio.diagrams import lay_out
 from academy.studio.models import FirstPass, Judgement
 from labs.catalog.studio.design import read_design
 from labs.studio.dealt import pools
+from labs.users import require_user
 
 MEASURES = ("p99_ms", "p99_ms_max", "availability_percent", "availability_percent_min")
 
@@ -19,15 +20,15 @@ def find_judgement(summary: Summary) -> Judgement | FirstPass | None:
     once its mark is released. A first pass stands in
     for a design that has changed since.
     """
-    path = summary.path
-    released = mastery.find_released(path.user)
+    user = require_user(summary.path.user)
+    released = mastery.find_released(user)
     is_released = Q(kind=Judgement.Kind.MARK, item__attempt__in=released)
     is_practice = Q(kind=Judgement.Kind.DESIGN, item=None)
     accepted = Judgement.objects.filter(
-        is_practice | is_released, user=path.user, verdict__met=True
+        is_practice | is_released, user=user, verdict__met=True
     ).exclude(brief__slug=pools.SLUG)  # a report can be shared, and such a design cannot
     briefs = [step.name for step in summary.steps if step.kind == "brief"]
-    passed = FirstPass.objects.filter(user=path.user)
+    passed = FirstPass.objects.filter(user=user)
     return (
         accepted.filter(brief__slug__in=briefs).first()
         or passed.filter(slug__in=briefs).first()

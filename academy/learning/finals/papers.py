@@ -15,6 +15,7 @@ from academy.planning.terms import has_weekly_work
 from academy.quizzes.models import OVER, Attempt, AttemptItem, State
 from academy.site.refusals import Refused
 from labs.queries import compile_once
+from labs.users import require_user
 from lessons.access.snapshots import read_once
 from lessons.item_bank import selection
 from lessons.item_bank.ranking import Candidate, choose_opener, rank_candidates
@@ -163,7 +164,7 @@ def begin_final(final: Final) -> Attempt:
         return final.running
     if not final.size:
         raise Refused(TOO_FEW)
-    user = final.summary.path.user
+    user = require_user(final.summary.path.user)
     items = AttemptItem.objects.filter(attempt__user=user).exclude(attempt__final_of="")
     asked = Counter(items.values_list("question_version__question__uid", flat=True))
     paper = draw_paper(final.candidates, asked, selection.generate_seed())

@@ -23,6 +23,7 @@ from academy.studio.diagrams import lay_out
 from academy.studio.models import FirstPass
 from labs.catalog.studio.design import read_design
 from labs.studio.shop import list_chapters
+from labs.users import AnyUser
 from lessons.routes.steps import list_cards
 
 ROUTE = "showcase/"  # in place of a route in `SharedReport.route`; no file can have this name
@@ -153,7 +154,7 @@ def choose_parts(work: Showcase, parts: Collection[str]) -> Showcase:
     return chosen if chosen.shop else replace(chosen, decisions={})
 
 
-def withhold(showcase: Showcase, user: Any) -> Showcase:
+def withhold(showcase: Showcase, user: AnyUser) -> Showcase:
     """Without the designs for briefs that are limited for this user."""
     designs = [one for one in showcase.designs if not briefs.why_limited(user, one["slug"])]
     return replace(showcase, designs=designs)

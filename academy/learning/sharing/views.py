@@ -1,7 +1,5 @@
 """Choosing, sharing and revoking a page. Only the views under a key show somebody else's work."""
 
-from typing import Any
-
 import msgspec
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
@@ -10,6 +8,7 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from academy.accounts.models import User
 from academy.learning.finals.reports import Report
 from academy.learning.models import NAME_MAX, SharedReport
 from academy.learning.paths import find_path
@@ -19,6 +18,7 @@ from academy.studio import board
 from academy.studio.briefs import why_limited
 from academy.studio.models import Design
 from academy.studio.workspaces import Workspace
+from labs.users import AnyUser
 from lessons.access.snapshots import use_snapshot
 
 
@@ -71,7 +71,7 @@ def find_link(key: str) -> SharedReport | None:
     return SharedReport.objects.filter(key=key, user__is_active=True).first()
 
 
-def read_showcase(link: SharedReport, viewer: Any) -> Showcase:
+def read_showcase(link: SharedReport, viewer: AnyUser) -> Showcase:
     stored = msgspec.convert(link.content, Showcase)
     return showcases.withhold(showcases.withhold(stored, link.user), viewer)
 
@@ -107,7 +107,7 @@ def render_report(request: HttpRequest, link: SharedReport) -> HttpResponse:
     return render(request, "learning/finals/shared.html", page)
 
 
-def open_shop(user: Any, key: str) -> Workspace:
+def open_shop(user: User, key: str) -> Workspace:
     """For `workspaces.in_workspace`, so that the board of a shared page can run its shop."""
     link = find_link(key)
     if link and link.route == showcases.ROUTE and (showcase := read_showcase(link, user)).shop:
@@ -115,7 +115,7 @@ def open_shop(user: Any, key: str) -> Workspace:
     raise Http404("This link shows no shop.")
 
 
-def make_workspace(user: Any, link: SharedReport, showcase: Showcase) -> Workspace:
+def make_workspace(user: AnyUser, link: SharedReport, showcase: Showcase) -> Workspace:
     newest, url = showcase.shop[-1], reverse("learning:shared", args=[link.key])
     id = withdrawal.derive_design_id(link)
     design = Design(id=id, name="The shared shop", slug=newest.slug, drawing=newest.drawing)

@@ -1,10 +1,10 @@
 """Ending a link also deletes the runs that its viewers have started, which hold what it showed."""
 
 import uuid
-from typing import Any
 
 from django.urls import reverse
 
+from academy.accounts.models import User
 from academy.learning.models import SharedReport
 from academy.studio.models import Design
 from labs.models import Run
@@ -21,7 +21,7 @@ def withdraw_shop(link: SharedReport) -> None:
     copies.withdraw([Place.at(Kind.DESIGN, derive_design_id(link))], link.user_id)
 
 
-def withdraw_all(user: Any) -> None:
+def withdraw_all(user: User) -> None:
     """Deletes the runs that viewers have started from any of this user's links."""
     designs = [
         *Design.objects.filter(user=user).exclude(share_key=None).values_list("pk", flat=True)

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator
 from functools import lru_cache
-from typing import Any
 
 from django import template
 from django.urls import reverse
@@ -11,12 +10,13 @@ from django.urls import reverse
 from academy.formats.plurals import counted
 from academy.learning.results import Results
 from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
+from labs.users import AnyUser
 
 register = template.Library()
 
 
 @register.simple_tag
-def levels_of(user: Any) -> dict[str, Level]:
+def levels_of(user: AnyUser) -> dict[str, Level]:
     """By the slug of the concept."""
     found = Results(user).mastery if user.is_authenticated else {}
     return {slug: one.level for slug, one in found.items()}

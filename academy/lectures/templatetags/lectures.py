@@ -6,6 +6,7 @@ from typing import Any
 from django import template
 from django.db.models import Q
 
+from academy.accounts.models import User
 from academy.classes.access import access
 from academy.classes.models import Membership, SchoolClass
 from academy.lectures import poll_store
@@ -15,7 +16,7 @@ register = template.Library()
 
 
 @register.inclusion_tag("lectures/ongoing.html")
-def ongoing_lectures(user: Any, school_class: SchoolClass | None = None) -> dict[str, Any]:
+def ongoing_lectures(user: User, school_class: SchoolClass | None = None) -> dict[str, Any]:
     enrolments = Membership.objects.agreed().filter(user=user)
     if school_class is not None:
         enrolments = enrolments.filter(school_class=school_class)

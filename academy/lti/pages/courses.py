@@ -27,6 +27,7 @@ from academy.lti import enrolment, grades, problems, rosters
 from academy.lti.models import Course, LineItem, Score
 from academy.site.refusals import Refused
 from academy.web.parameters import to_non_negative_int
+from labs.users import LoggedInRequest
 
 SCORES_PER_PAGE = 200
 State = Score.State
@@ -44,9 +45,9 @@ PROBLEMS_FIRST = [
 @never_cache
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def connect(request: HttpRequest, pk: int) -> HttpResponse:
+def connect(request: LoggedInRequest, pk: int) -> HttpResponse:
     """For somebody who teaches both the course there and the class here."""
-    user: Any = request.user
+    user = request.user
     taught = Course.objects.filter(members__identity__user=user, members__role=Role.INSTRUCTOR)
     course = get_object_or_404(taught, pk=pk)
     if not may_open_classes(user):

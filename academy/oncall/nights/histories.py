@@ -14,6 +14,7 @@ from labs.catalog.studio.design import plain, read_design
 from labs.studio.search.growth import LEVEL_MAX, Size, get_size
 from labs.studio.search.paging import Request
 from labs.studio.shop import read_solution
+from labs.users import AnyUser
 
 FIRST_CHAPTER = "shop-6"
 REPLAYED_MAX = 3  # nights that a repair must survive, with its own
@@ -54,7 +55,7 @@ class Series:
 
 @dataclass(frozen=True, slots=True)
 class History:
-    user: Any
+    user: AnyUser
     shop: Shop
     nights: list[Night]  # the oldest first
 
@@ -104,7 +105,7 @@ class History:
         )
 
 
-def read_history(user: Any, shop: Shop | None = None) -> History:
+def read_history(user: AnyUser, shop: Shop | None = None) -> History:
     nights = Night.objects.filter(user=user.pk).select_related("shift", "search")
     large = ("shift__night", "shift__readings", "shift__replays", "search__runs")
     return History(user, shop or read_shop(user), list(nights.defer(*large)))

@@ -6,6 +6,7 @@ from typing import Any
 from django.db import transaction
 from django.utils import timezone
 
+from academy.accounts.models import User
 from academy.judging import requests
 from academy.oncall.jobs import play_turn
 from academy.oncall.models import Night, Shift
@@ -21,7 +22,7 @@ from labs.studio.verdict import Progress
 
 
 @transaction.atomic
-def start_search(user: Any, is_ours: bool) -> None:
+def start_search(user: User, is_ours: bool) -> None:
     """Does nothing while a night is open, so that a double click starts one. Raises Refused."""
     requests.lock_user(user.pk)
     history = read_history(user)
@@ -47,7 +48,7 @@ def start_search(user: Any, is_ours: bool) -> None:
 
 
 @transaction.atomic
-def cancel_search(user: Any) -> None:
+def cancel_search(user: User) -> None:
     requests.lock_user(user.pk)
     requests.cancel(Judgement.objects.filter(user=user.pk, kind=Judgement.Kind.NIGHT))
     Night.objects.filter(user=user.pk, shift=None, closed_at=None).delete()

@@ -26,9 +26,10 @@ from labs.studio.judge import as_judged
 from labs.studio.ladder import list_open
 from labs.studio.repairs import describe_changes
 from labs.studio.search.growth import LEVEL_MAX, get_size
+from labs.users import AnyUser
 
 
-def find_night(user: Any, id: uuid.UUID) -> tuple[Night, Shift]:
+def find_night(user: AnyUser, id: uuid.UUID) -> tuple[Night, Shift]:
     night = get_object_or_404(Night, shift=id, user=user.pk)
     assert night.shift
     return night, night.shift
@@ -72,10 +73,10 @@ def report_search(request: HttpRequest, night: Night | None) -> HttpResponse:
 def search(request: HttpRequest) -> HttpResponse:
     """Starts a search, with `ours` on our shop. `cancel` stops it."""
     try:
-        if "cancel" in request.POST:
-            searches.cancel_search(request.user)
-        else:
+        if "cancel" not in request.POST:
             searches.start_search(ensure_user(request), is_ours="ours" in request.POST)
+        elif request.user.is_authenticated:
+            searches.cancel_search(request.user)
     except Refused as refused:
         messages.error(request, str(refused))
     return redirect("oncall:nights")

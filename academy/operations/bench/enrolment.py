@@ -5,7 +5,9 @@ import time
 from collections.abc import Container
 from datetime import datetime, timedelta
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
+
+from labs.users import User
 
 if TYPE_CHECKING:
     from academy.classes.models import SchoolClass
@@ -107,7 +109,7 @@ def instructor_cookie() -> str:
     return make_cookie(demonstration.instructor())
 
 
-def make_cookie(user: Any) -> str:
+def make_cookie(user: User) -> str:
     """Opens a session without the cost of a password's hash."""
     from django.test import Client
 

@@ -23,6 +23,7 @@ from urllib.parse import urlsplit
 import django
 
 from labs.live.capacity import list_cores
+from labs.users import User
 
 BARE = "/healthz"
 WARM_UP = 3
@@ -88,7 +89,7 @@ def make(students: int, columns: int) -> tuple[Any, str]:
     )
 
 
-def fill(school_class: Any, users: list[Any], n: int, rng: random.Random, instructor: Any) -> None:
+def fill(school_class: Any, users: list[Any], n: int, rng: random.Random, instructor: User) -> None:
     """One column, every fourth marked by hand, with the logs of its cells."""
     from academy.gradebook.models import Column, GradebookEvent
     from academy.quizzes.models import QuizSchedule
@@ -138,7 +139,7 @@ def quiz(n: int) -> Any:
     )
 
 
-def graded(column: Any, user: Any, rng: random.Random) -> list[dict[str, Any]]:
+def graded(column: Any, user: User, rng: random.Random) -> list[dict[str, Any]]:
     """Two attempts, each with the grade that was written down after it."""
     from django.utils import timezone
 

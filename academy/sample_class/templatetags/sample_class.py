@@ -2,22 +2,24 @@ from typing import Any
 
 from django import template
 
+from academy.accounts.models import User
 from academy.classes.access import may_open_classes
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import State
 from academy.quizzes.models.regrades import IN_FORCE
 from academy.sample_class import building, midterm
+from labs.users import AnyUser
 
 register = template.Library()
 
 
 @register.filter
-def lacks_sample(user: Any) -> bool:
+def lacks_sample(user: User) -> bool:
     return may_open_classes(user) and building.find_sample(user) is None
 
 
 @register.filter
-def is_new_instructor(user: Any) -> bool:
+def is_new_instructor(user: AnyUser) -> bool:
     """Costs a student no query."""
     return user.is_staff and may_open_classes(user) and not user.memberships.exists()
 

@@ -6,18 +6,20 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Q
 
+from academy.accounts.models import User
 from academy.judging.requests import lock_user
 from academy.site.refusals import Refused
 from academy.studio.chapters.shops import read_shop
 from academy.studio.models import SENTENCE_MAX, Decision, Design
 from labs.catalog.studio.brief import Brief
+from labs.users import AnyUser
 
 
-def find_design(user: Any, slug: str) -> Design | None:
+def find_design(user: AnyUser, slug: str) -> Design | None:
     return Design.objects.filter(user=user.pk, slug=slug, is_chapter=True).first()
 
 
-def demote_duplicates(user: Any, **kwargs: Any) -> None:
+def demote_duplicates(user: User, **kwargs: Any) -> None:
     """A guest can bring a second design for a chapter. The one that was edited last stays with the
     chapter, and the other becomes an ordinary design of the studio.
     """
@@ -27,7 +29,7 @@ def demote_duplicates(user: Any, **kwargs: Any) -> None:
 
 
 @transaction.atomic
-def begin_chapter(user: Any, brief: Brief) -> tuple[Design, bool]:
+def begin_chapter(user: User, brief: Brief) -> tuple[Design, bool]:
     """The chapter's design, and whether it is new."""
     lock_user(user.pk)
     if found := find_design(user, brief.slug):
@@ -40,7 +42,7 @@ def begin_chapter(user: Any, brief: Brief) -> tuple[Design, bool]:
 
 
 @transaction.atomic
-def save_decision(user: Any, slug: str, typed: dict[str, str]) -> None:
+def save_decision(user: User, slug: str, typed: dict[str, str]) -> None:
     """Raises Refused."""
     sentences = {name: read_sentence(text) for name, text in typed.items()}
     lock_user(user.pk)

@@ -10,12 +10,13 @@ from academy.studio.models import FirstPass
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import Design, read_design
 from labs.studio.shop import read_solution
+from labs.users import AnyUser
 
 CHANGES_MAX = 6
 WIRING = ("Connect ", "Remove the wire ")
 
 
-def describe_document(user: Any) -> dict[str, Any]:
+def describe_document(user: AnyUser) -> dict[str, Any]:
     shop = read_shop(user)
     sections = [
         describe_section(shop, chapter, chapter.passed)
@@ -24,7 +25,7 @@ def describe_document(user: Any) -> dict[str, Any]:
     ]
     return {
         "shop": shop,
-        "author": "" if not sections else user.get_full_name(),
+        "author": user.get_full_name() if sections and user.is_authenticated else "",
         "sections": sections,
         "demands": list_demands(sections[-1]["chapter"].brief) if sections else [],
         "risks": list_risks(shop, sections[-1]["chapter"]) if sections else [],

@@ -11,6 +11,7 @@ from academy.studio.models import Decision, FirstPass
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import Design, plain, read_design
 from labs.studio.shop import carry, list_chapters, make_start
+from labs.users import AnyUser
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -74,7 +75,7 @@ class Shop:
         return chapter.passed.drawing if chapter.passed else plain(self.find_start(chapter))
 
 
-def read_shop(user: Any) -> Shop:
+def read_shop(user: AnyUser) -> Shop:
     slugs = [brief.slug for brief in list_chapters()]
     own = {"user": user.pk, "slug__in": slugs}
     passes = index_by_slug(FirstPass.objects.filter(**own))
@@ -104,7 +105,7 @@ def is_chapter(slug: str) -> bool:
     return any(brief.slug == slug for brief in list_chapters())
 
 
-def find_start(user: Any, slug: str) -> Design | None:
+def find_start(user: AnyUser, slug: str) -> Design | None:
     """What is on this user's board at first. None if the slug is no chapter's."""
     if not is_chapter(slug):
         return None

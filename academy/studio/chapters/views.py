@@ -16,6 +16,7 @@ from academy.studio.chapters.pages import describe_place, read_chapter
 from academy.studio.chapters.shops import Chapter, read_shop
 from labs.catalog.studio.design import plain, read_design
 from labs.studio.shop import make_start, read_solution
+from labs.users import require_user
 
 
 @require_safe
@@ -40,7 +41,7 @@ def compare(request: HttpRequest, slug: str) -> HttpResponse:
     if request.method == "POST":
         typed = {name: request.POST.get(name, "") for name in ("choice", "rejected", "cost")}
         try:
-            designs.save_decision(request.user, slug, typed)
+            designs.save_decision(require_user(request.user), slug, typed)
             return redirect("studio:compare", slug)
         except Refused as refused:
             page |= {"typed": typed, "refusal": str(refused)}

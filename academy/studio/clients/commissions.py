@@ -1,11 +1,11 @@
 """Dealing a commission, and moving it from its first brief to the changed one."""
 
 import secrets
-from typing import Any
 
 from django.db import transaction
 from django.db.models import QuerySet
 
+from academy.accounts.models import User
 from academy.judging.requests import lock_user
 from academy.site.refusals import Refused
 from academy.studio import estimates, judgements
@@ -16,18 +16,19 @@ from labs.catalog.studio.design import plain
 from labs.studio import library
 from labs.studio.dealt import pools
 from labs.studio.dealt.stories import tell_change
+from labs.users import AnyUser
 
 Stage = Commission.Stage
 SENTENCES = ("choice", "rejected", "cost")
 
 
-def list_commissions(user: Any) -> QuerySet[Commission]:
+def list_commissions(user: AnyUser) -> QuerySet[Commission]:
     """The newest first."""
     return Commission.objects.filter(user=user.pk).select_related("design")
 
 
 @transaction.atomic
-def deal_commission(user: Any, is_easy: bool) -> Commission:
+def deal_commission(user: User, is_easy: bool) -> Commission:
     """Both briefs are stored whole, so a later release can change the pool. Raises Refused."""
     lock_user(user.pk)
     had = list(list_commissions(user).values_list("code", flat=True))

@@ -17,12 +17,13 @@ from labs.pages.cards import Card
 from labs.studio import library
 from labs.studio.dealt.pools import PRACTICE_SLUG, PRACTICE_TITLE
 from labs.studio.ladder import list_open
+from labs.users import AnyUser
 
 ESTIMATED = ("requests_per_s", "machines", "cost_dollars")
 EASY_CHAPTER, LAST_CHAPTER = "shop-6", "shop-9"  # the board offers what these have opened
 
 
-def make_card(user: Any, passed: set[str]) -> Card:
+def make_card(user: AnyUser, passed: set[str]) -> Card:
     is_done = PRACTICE_SLUG in passed
     return Card(
         kind="brief",

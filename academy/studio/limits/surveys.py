@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from django.db import transaction
 from django.db.models import QuerySet
 
+from academy.accounts.models import User
 from academy.judging import requests
 from academy.judging.models import State
 from academy.site.refusals import Refused
@@ -17,6 +18,7 @@ from academy.studio.models import FirstPass, Judgement
 from labs.catalog.studio.design import read, read_design
 from labs.studio.problems import problems
 from labs.studio.search.limits import Limits, describe_margin
+from labs.users import AnyUser
 
 KEPT_MAX = 12  # for one chapter
 
@@ -53,13 +55,13 @@ class Survey(NamedTuple):
         return describe_margin(self.degraded_times)
 
 
-def select(user: Any, slug: str = "") -> QuerySet[Judgement]:
+def select(user: AnyUser, slug: str = "") -> QuerySet[Judgement]:
     """The user's requests, the newest first, without those that were discarded."""
     own = Judgement.objects.filter(user=user.pk, kind=Judgement.Kind.LIMITS).defer("runs")
     return own.filter(brief__slug=slug) if slug else own.filter(brief__has_key="slug")
 
 
-def select_finished(user: Any, slug: str = "") -> QuerySet[Judgement]:
+def select_finished(user: AnyUser, slug: str = "") -> QuerySet[Judgement]:
     return select(user, slug).filter(verdict__has_key="healthy")
 
 
@@ -67,7 +69,7 @@ def read_survey(judgement: Judgement) -> Survey:
     return Survey(judgement, read(judgement.verdict, Limits))
 
 
-def find_latest(user: Any, drawing: dict[str, Any]) -> Survey | None:
+def find_latest(user: AnyUser, drawing: dict[str, Any]) -> Survey | None:
     """None while its chapter is in the student's exam."""
     found = select_finished(user).filter(drawing=drawing).first()
     if found is None or briefs.why_limited(user, found.brief["slug"]):
@@ -75,7 +77,7 @@ def find_latest(user: Any, drawing: dict[str, Any]) -> Survey | None:
     return read_survey(found)
 
 
-def find_accepted(user: Any, chapter: Chapter) -> Judgement | FirstPass:
+def find_accepted(user: AnyUser, chapter: Chapter) -> Judgement | FirstPass:
     """The last design that met every scenario of a passed chapter, even above the budget. It may
     be the repair after a night.
     """
@@ -86,7 +88,7 @@ def find_accepted(user: Any, chapter: Chapter) -> Judgement | FirstPass:
 
 
 @transaction.atomic
-def ask(user: Any, chapter: Chapter) -> None:
+def ask(user: User, chapter: Chapter) -> None:
     """Asks for the limits of the accepted design, unless they are under way or the latest known.
     Raises Refused.
     """

@@ -25,6 +25,7 @@ from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import plain, read
 from labs.studio.search.faults import LOADS
 from labs.studio.search.landmarks import read_landmarks
+from labs.users import require_user
 
 View = Callable[..., HttpResponse]
 
@@ -59,7 +60,7 @@ def limits(request: HttpRequest, shop: Shop, chapter: Chapter) -> HttpResponse:
             if "cancel" in request.POST:
                 requests.cancel(surveys.select(request.user, slug))
             else:
-                surveys.ask(request.user, chapter)
+                surveys.ask(require_user(request.user), chapter)
         except Refused as refused:
             messages.error(request, str(refused))
         return redirect("studio:limits", slug)

@@ -21,6 +21,7 @@ from labs.queries import compile_once, take_first
 from labs.studio.judge import STRICT_RULE
 from labs.studio.shop import count_gain
 from labs.studio.verdict import modernise
+from labs.users import AnyUser
 from lessons.questions.briefs import deals_briefs
 
 register = template.Library()
@@ -69,7 +70,7 @@ def show_prompt(task: Task, notices: Notices | None, slot: int) -> str:
 
 
 @register.simple_tag
-def way_to_studio(user: Any, lab: str, place: str) -> str:
+def way_to_studio(user: AnyUser, lab: str, place: str) -> str:
     """For the pages of runs: a link to the user's design that a run was started from."""
     if lab != LAB.slug:
         return ""

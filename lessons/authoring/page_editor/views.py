@@ -11,6 +11,7 @@ import msgspec
 from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
+from labs.users import LoggedInRequest
 from lessons.access import readers
 from lessons.authoring import checklist, comparison, previews
 from lessons.authoring.page_editor import fields, nodes, pieces, versions
@@ -116,7 +117,7 @@ def describe_problem(problem: Problem) -> dict[str, Any]:
 
 
 @as_editor_view
-def review_lesson(request: HttpRequest) -> dict[str, Any]:
+def review_lesson(request: LoggedInRequest) -> dict[str, Any]:
     """The findings and the outline, and the nodes against which the editor verifies its page."""
     lesson, source = get_object_or_404(Lesson, number=request.POST["number"]), get_text(request)
     text, checked = parse(source), checklist.check_lesson(lesson, source, request.user)

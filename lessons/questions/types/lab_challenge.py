@@ -13,9 +13,9 @@ is sealed then are all the runs that may have.
 import uuid
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
-from types import SimpleNamespace
 from typing import Any
 
+from django.contrib.auth import get_user_model
 from django.utils.html import format_html
 
 from labs import runs
@@ -148,7 +148,7 @@ class LabChallenge(QuestionType):
         `runs`: those that may have met the challenge. None where nothing was played.
         """
         registered = {uuid.UUID(str(one)) for one in dealt.get("registered", ())}
-        owner, until = SimpleNamespace(pk=dealt.get("owner")), dealt.get("until")
+        owner, until = get_user_model()(pk=dealt.get("owner")), dealt.get("until")
         if answer:
             return challenges.sealed(uuid.UUID(answer["run"]), registered, owner, dealt, until)
         found = (

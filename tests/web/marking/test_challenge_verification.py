@@ -163,7 +163,7 @@ def test_the_digest_of_the_commands_is_that_of_what_was_done(honest, alice, deal
 
 
 def counts(run, owner, dealt, *registered):
-    return challenges.belongs(run, {one.pk for one in registered}, owner, dealt)
+    return not challenges.why_not(run, {one.pk for one in registered}, owner, dealt)
 
 
 def test_a_run_begun_for_the_attempt_counts_and_so_do_its_branches(honest, alice, dealt):
@@ -225,7 +225,7 @@ def test_a_branch_whose_beginning_was_deleted_counts_for_nothing(honest, alice, 
     branch = act(alice, honest, S, "crash", {"node": "n1"}, branch=True)
     honest.delete()
     branch.refresh_from_db()
-    assert not challenges.belongs(branch, {registered}, alice, dealt)
+    assert challenges.why_not(branch, {registered}, alice, dealt)
 
 
 def test_the_scenarios_script_comes_first_and_unchanged(alice):
