@@ -29,7 +29,7 @@ from bisect import insort
 from collections.abc import Mapping
 from copy import copy
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 
@@ -62,7 +62,6 @@ if TYPE_CHECKING:
     from labs.engine.checkers import Invariant, Violation
     from labs.engine.definition import Lab
 
-EventT = TypeVar("EventT", bound=Event)
 _encode = msgspec.msgpack.Encoder().encode
 
 
@@ -313,7 +312,7 @@ class Simulation(Outages):
                 if auditor.violated is None:
                     self._judge(auditor, violation)
 
-    def emit(self, event: type[EventT], *fields: Any) -> None:
+    def emit(self, event: type[Event], *fields: Any) -> None:
         self.seq += 1
         if self.record:
             happened = event(self.seq, self.now_us, *fields)

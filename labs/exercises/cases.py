@@ -4,14 +4,13 @@ each time. Any part of a case is a case too, in which every fault ends.
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 import msgspec
 from msgspec.structs import replace
 
 from labs.engine.rng import Rng
 
-T = TypeVar("T")
 Script = tuple[tuple[int, str, dict[str, Any]], ...]  # (at_us, action, args)
 
 
@@ -139,10 +138,10 @@ class Draw:
     operations: int
     busy_us: int  # all faults have ended by then
 
-    def pick(self, choices: Sequence[T]) -> T:
+    def pick[T](self, choices: Sequence[T]) -> T:
         return choices[self.rng.between(0, len(choices) - 1)]
 
-    def sample(self, choices: Sequence[T], count: int) -> list[T]:
+    def sample[T](self, choices: Sequence[T], count: int) -> list[T]:
         return sorted(choices, key=lambda _: self.rng.bits())[:count]
 
     def time_us(self, low_us: int, high_us: int) -> int:

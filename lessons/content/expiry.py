@@ -9,9 +9,8 @@ from collections.abc import Callable
 from contextvars import ContextVar
 from functools import lru_cache, wraps
 from time import monotonic
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
-Function = TypeVar("Function", bound=Callable[..., Any])
 deadline: ContextVar[float | None] = ContextVar("cache_deadline", default=None)
 
 
@@ -25,7 +24,7 @@ def expire_at(time: float) -> None:
         deadline.set(min(current, time))
 
 
-def expiring_cache(maxsize: int) -> Callable[[Function], Function]:
+def expiring_cache[Function: Callable[..., Any]](maxsize: int) -> Callable[[Function], Function]:
     """Like `lru_cache`, for positional arguments."""
 
     def decorate(compute: Function) -> Function:

@@ -26,7 +26,7 @@ import time
 from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any, TypeVar
+from typing import Any
 
 import django
 
@@ -66,7 +66,6 @@ LOGIN_S, PACED_LOGIN_S, BEGIN_S = 20, 120, 10  # within which the whole class do
 OPEN_S = CALM_S  # for which the pages of a paced class just stay open
 RESULTS_PER_S = 15  # students who open them after the release
 MARKED_S = 600  # at most, until all have their marks
-T = TypeVar("T")
 
 
 def main() -> int:
@@ -134,7 +133,7 @@ class Classroom:
             instructor=self.instructor, live_path=self.live_path, do=self.do, database=self.database
         )
 
-    async def do(self, act: Callable[..., T], *given: Any) -> T:
+    async def do[T](self, act: Callable[..., T], *given: Any) -> T:
         """In a thread of one's own: students wait for the site, never for each other."""
         return await asyncio.wrap_future(self.threads.submit(act, *given))
 

@@ -13,7 +13,7 @@ import sys
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import django
 import uvloop
@@ -30,7 +30,6 @@ if TYPE_CHECKING:
 
 STEP_S = (10, 30)  # to read a guide's step, to act and to watch
 THREADS_MAX = 200  # requests that are under way at once
-T = TypeVar("T")
 
 
 def main() -> int:
@@ -137,7 +136,7 @@ class Reading:
             "load_average": round(os.getloadavg()[0], 2),
         }
 
-    async def do(self, act: Callable[..., T], *given: Any) -> T:
+    async def do[T](self, act: Callable[..., T], *given: Any) -> T:
         return await asyncio.wrap_future(self.threads.submit(act, *given))
 
     async def read(self, number: int, cookie: str) -> None:

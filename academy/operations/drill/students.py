@@ -12,7 +12,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from itertools import cycle
-from typing import Any, TypeVar
+from typing import Any
 
 from academy.operations.bench.enrolment import PASSWORD, QUIZ
 from academy.operations.bench.player import Player, Seen
@@ -32,7 +32,6 @@ AGAIN_S = 0.5  # after a request that got no answer
 LOOK_S = 0.1
 SECRET_ADDRESSES = ("/accounts/link/{}/", "/shared/{}/", "/classes/invited/{}/")
 RECEIPT = re.compile(r"Receipt ([0-9A-Z]{4}(?:-[0-9A-Z]{4}){2})")
-T = TypeVar("T")
 
 
 class Pupil(Student):
@@ -48,7 +47,7 @@ class Pupil(Student):
         self.answers: list[str] = []  # ids of answers that the site said it keeps
         self.receipts: list[str] = []
 
-    def until_done(self, act: Callable[[], T], stopped: Callable[[], bool]) -> T | None:
+    def until_done[T](self, act: Callable[[], T], stopped: Callable[[], bool]) -> T | None:
         while not stopped():
             if done := act():
                 return done
@@ -117,7 +116,7 @@ class School:
     def stopped(self) -> bool:
         return self.is_over
 
-    async def do(self, act: Callable[..., T], *given: Any) -> T:
+    async def do[T](self, act: Callable[..., T], *given: Any) -> T:
         return await asyncio.get_running_loop().run_in_executor(self.threads, act, *given)
 
     async def begin(self) -> None:
