@@ -10,10 +10,10 @@ from pathlib import Path
 
 import environ
 from celery.schedules import crontab
-from csp.constants import NONCE, NONE, SELF
 from django.core.exceptions import ImproperlyConfigured
 from django.templatetags.static import static
 from django.urls import reverse_lazy
+from django.utils.csp import CSP
 
 from academy.runtime import mail_server, policy_names, redis_addresses, redis_keys, site_address
 from academy.runtime.paths import ROOT, data_directory, shipped
@@ -116,7 +116,6 @@ INSTALLED_APPS = [
     "allauth.socialaccount",
     "auditlog",
     "channels",
-    "csp",
     "django_htmx",
     "django_structlog",
 ]
@@ -156,7 +155,7 @@ TEMPLATES = [
                 "django.template.context_processors.request",
                 "django.contrib.auth.context_processors.auth",
                 "django.contrib.messages.context_processors.messages",
-                "csp.context_processors.nonce",
+                "django.template.context_processors.csp",
                 "academy.site.context.theme",
                 "academy.site.context.offer_brand",
                 "academy.accounts.context.connections",
@@ -530,18 +529,24 @@ if env.bool("ACADEMY_RELOAD", False):  # set by `up --reload`: static files come
 DATA_UPLOAD_MAX_MEMORY_SIZE = 2 * 1024 * 1024
 
 # --- Safety ---
-CONTENT_SECURITY_POLICY = {
-    "DIRECTIVES": {
-        "default-src": [SELF],
-        "script-src": [SELF, NONCE],
-        "style-src": [SELF],
-        "img-src": [SELF, "data:"],
-        "connect-src": [SELF],
-        "object-src": [NONE],
-        "base-uri": [SELF],
-        "form-action": [SELF],
-        "frame-ancestors": [NONE],
-    },
+SECURE_CSP: dict[str, list[str]] = {
+    "default-src": [CSP.SELF],
+    "script-src": [CSP.SELF, CSP.NONCE],
+    "style-src": [CSP.SELF],
+    "img-src": [CSP.SELF, "data:"],
+    "connect-src": [CSP.SELF],
+    "object-src": [CSP.NONE],
+    "base-uri": [CSP.SELF],
+    "form-action": [CSP.SELF],
+    "frame-ancestors": [CSP.NONE],
+}
+ADMIN_CSP: dict[str, list[str]] = SECURE_CSP | {
+    # The skin uses Alpine.js, which compiles the expressions in its attributes.
+    "script-src": [CSP.SELF, CSP.UNSAFE_EVAL],
+    "style-src": [CSP.SELF, CSP.NONCE],
+    # Alpine.js sets such attributes, and pasted documents carry their formatting in them.
+    "style-src-attr": [CSP.UNSAFE_INLINE],
+    "base-uri": [CSP.NONE],
 }
 X_FRAME_OPTIONS = "DENY"
 SECURE_REFERRER_POLICY = "same-origin"

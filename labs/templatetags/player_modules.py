@@ -28,7 +28,7 @@ def figure_modules(context: template.Context) -> dict[str, Any]:
     return {
         "preloaded": [bundles.SCRIPT, *bundles.OUTSIDE],
         "import_map": write_import_map(static(bundles.SCRIPT)),
-        "nonce": context.get("CSP_NONCE"),
+        "nonce": context.get("csp_nonce"),
     }
 
 

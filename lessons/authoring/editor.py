@@ -5,11 +5,13 @@ text is kept as the author's draft, and no action replaces a draft that its form
 from contextlib import suppress
 from typing import Any
 
-from csp.decorators import csp_replace
+from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
+from django.utils.csp import CSP
+from django.views.decorators.csp import csp_override
 
 from labs.engine.errors import LabError
 from labs.users import LoggedInRequest, User
@@ -34,7 +36,7 @@ REVISIONS_SHOWN = 8
 
 
 # The page shows other authors' lessons, and has no skin that would need `unsafe-eval`.
-@csp_replace({"script-src": ["'self'"]})  # type: ignore[arg-type]
+@csp_override(settings.ADMIN_CSP | {"script-src": [CSP.SELF]})
 def edit_lesson(admin: Any, request: LoggedInRequest, lesson: Lesson) -> HttpResponse:
     if request.method == "POST":
         return dispatch_action(admin, request, lesson)

@@ -11,12 +11,14 @@ import math
 from dataclasses import asdict
 from typing import Any, NamedTuple
 
-from csp.decorators import csp_replace
+from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.template.loader import render_to_string
+from django.utils.csp import CSP
 from django.views.decorators.cache import never_cache
 from django.views.decorators.clickjacking import xframe_options_sameorigin
+from django.views.decorators.csp import csp_override
 from django.views.decorators.http import require_POST, require_safe
 
 from lessons.access import readers, rights
@@ -44,7 +46,7 @@ class Piece(NamedTuple):
 @require_POST
 @never_cache
 @xframe_options_sameorigin
-@csp_replace({"frame-ancestors": ["'self'"]})  # type: ignore[arg-type]
+@csp_override(settings.SECURE_CSP | {"frame-ancestors": [CSP.SELF]})
 def show_preview(request: HttpRequest, number: str) -> HttpResponse:
     rights.require_writer(request)
     lesson = get_object_or_404(Lesson, number=number)

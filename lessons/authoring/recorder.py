@@ -10,11 +10,13 @@ from itertools import islice
 from typing import Annotated, Any
 
 import msgspec
-from csp.decorators import csp_replace
+from django.conf import settings
 from django.http import HttpRequest, HttpResponse, JsonResponse, QueryDict
 from django.shortcuts import render
+from django.utils.csp import CSP
 from django.views.decorators.cache import never_cache
 from django.views.decorators.clickjacking import xframe_options_sameorigin
+from django.views.decorators.csp import csp_override
 from django.views.decorators.http import require_POST, require_safe
 
 from labs import runs
@@ -56,7 +58,7 @@ class RecordedRun(msgspec.Struct, kw_only=True):
 @require_safe
 @never_cache
 @xframe_options_sameorigin
-@csp_replace({"frame-ancestors": ["'self'"]})  # type: ignore[arg-type]
+@csp_override(settings.SECURE_CSP | {"frame-ancestors": [CSP.SELF]})
 def show_recorder(request: HttpRequest, number: str) -> HttpResponse:
     """Shows the gallery, or with `?lab=` and `?figure=` that figure, ready to be played."""
     rights.require_writer(request)

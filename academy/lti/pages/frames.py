@@ -5,13 +5,14 @@ from collections.abc import Callable, Sequence
 from functools import wraps
 from typing import Any
 
-from csp.constants import SELF
-from csp.decorators import csp_replace
+from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils.csp import CSP
 from django.views.decorators.cache import never_cache
 from django.views.decorators.clickjacking import xframe_options_exempt
+from django.views.decorators.csp import csp_override
 
 from academy.lti.protocol.registration import ToolAddresses
 from academy.lti.protocol.remote import Unavailable
@@ -31,9 +32,9 @@ def framed(
     posts_to: Sequence[str] = (),
     status: int = 200,
 ) -> HttpResponse:
-    policy = {"frame-ancestors": list(origins), "form-action": [SELF, *posts_to]}
+    policy = {"frame-ancestors": list(origins), "form-action": [CSP.SELF, *posts_to]}
     view = xframe_options_exempt(lambda _: render(request, template, page, status=status))
-    return csp_replace(policy)(view)(request)  # type: ignore[return-value]
+    return csp_override(settings.SECURE_CSP | policy)(view)(request)
 
 
 def explains_refusals(view: View) -> View:
