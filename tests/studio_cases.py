@@ -4,7 +4,7 @@ from django.apps import apps
 
 from labs.catalog.studio.design import Change, Component, Design, Wire, changed, plain
 from labs.catalog.studio.free_play import FIRST_DESIGN
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.brief_text import parse_brief
 from labs.studio.library import reference
 from tests.job_cases import work_off
@@ -97,8 +97,8 @@ def lacking(slug, id, values):
     design = reference(slug)
     found = next(one for one in (*design.boxes, *design.wires) if one.id == id)
     if found in design.wires:
-        return changed(design, fixes.rewired(found, **values))
-    less = Change(boxes=(found.having(**values),)) if values else fixes.bypass(design, found)
+        return changed(design, edits.rewired(found, **values))
+    less = Change(boxes=(found.having(**values),)) if values else edits.bypass(design, found)
     return changed(design, less)
 
 

@@ -144,7 +144,7 @@ def adopt(guest: User, user: User) -> None:
         return
     import_string(settings.ACCOUNTS_PREPARE_ADOPTION)(held, user)
     for relation in relations():
-        move(relation, held, user)
+        move_rows(relation, held, user)
     held.delete()
     adopted.send(User, user=user)
 
@@ -174,7 +174,7 @@ def relations() -> list[Any]:
     ]
 
 
-def move(relation: Any, guest: User, user: User) -> None:
+def move_rows(relation: Any, guest: User, user: User) -> None:
     """The guest's rows to the user. Where the user has the only one there may be, theirs stays and
     the guest's goes with the guest.
     """

@@ -57,7 +57,7 @@ def keep_logged_in(request: HttpRequest) -> None:
 @require_POST
 @login_required
 @recent_login.require_recent_login
-def stay(request: HttpRequest) -> HttpResponse:
+def stay_logged_in(request: HttpRequest) -> HttpResponse:
     """Keeps the session after a login that had no checkbox for it, such as single sign-on."""
     keep_logged_in(request)
     if logins.LINK_ENDS_AT not in request.session:

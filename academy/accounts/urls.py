@@ -14,7 +14,7 @@ urlpatterns = [
     path("signup/", signups.sign_up, name="account_signup"),
     path("login/", views.login, name="account_login"),
     path("logout/", views.log_out, name="account_logout"),
-    path("stay/", session_length.stay, name="stay_logged_in"),
+    path("stay/", session_length.stay_logged_in, name="stay_logged_in"),
     path("inactive/", RedirectView.as_view(pattern_name="home"), name="account_inactive"),
     path("reauthenticate/", confirmation.confirm_login, name="account_reauthenticate"),
     path("password/change/", views.change_password, name="account_change_password"),

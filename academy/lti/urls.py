@@ -14,6 +14,6 @@ urlpatterns = [
     path("lti/register/<str:token>/", setup.register, name="register"),
     path("lti/courses/<int:pk>/", courses.connect, name="connect"),
     path("classes/<int:pk>/lms/", courses.courses, name="courses"),
-    path("classes/<int:pk>/lms/<int:course>/", courses.change, name="change"),
+    path("classes/<int:pk>/lms/<int:course>/", courses.change_course, name="change"),
     path("classes/<int:pk>/lms/<int:course>/<int:column>/", courses.scores, name="scores"),
 ]

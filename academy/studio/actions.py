@@ -42,7 +42,7 @@ def tells_refusal(view: View) -> View:
     return told
 
 
-def change(workspace: Workspace, **fields: Any) -> None:
+def update_design(workspace: Workspace, **fields: Any) -> None:
     Design.objects.filter(pk=workspace.design.pk).update(**fields)
 
 
@@ -107,7 +107,7 @@ def copy(request: HttpRequest, workspace: Workspace) -> HttpResponse:
 @in_workspace
 @tells_refusal
 def rename(request: HttpRequest, workspace: Workspace) -> HttpResponse:
-    change(workspace, name=drafts.read_name(request.POST.get("name", "")))
+    update_design(workspace, name=drafts.read_name(request.POST.get("name", "")))
     return redirect("studio:studio" if "listed" in request.POST else workspace.url)
 
 
@@ -130,7 +130,7 @@ def share(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     design, refusal = workspace.design, ""
     try:
         if "revoke" in request.POST:
-            change(workspace, share_key=None)
+            update_design(workspace, share_key=None)
             workspace.withdraw_runs(design.user_id)
         else:
             workspace.check_not_private()
@@ -177,7 +177,7 @@ def estimate(request: HttpRequest, workspace: Workspace) -> JsonResponse:
         sheet = held.estimate | estimates.kept(fields)
     except Refused as refused:
         return JsonResponse({"text": str(refused)}, status=400)
-    change(workspace, estimate=sheet)
+    update_design(workspace, estimate=sheet)
     return JsonResponse(estimates.values(sheet))
 
 

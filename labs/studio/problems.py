@@ -11,9 +11,9 @@ from labs.catalog.studio.palette import COMPUTE, PER_OPERATION
 from labs.catalog.studio.placement import placements_of
 from labs.catalog.studio.wiring import SINKS, Task, Wiring, accepts, cache_ttl_s, carries
 from labs.engine.errors import ParameterError
-from labs.studio import fixes
-from labs.studio.advice import advice, removal
+from labs.studio import edits
 from labs.studio.causes.consistency import add_key
+from labs.studio.flaws import advice, removal
 from labs.studio.locks import find_locked
 from labs.studio.verdict import Problem
 
@@ -39,9 +39,9 @@ def problems(design: Design, brief: Brief) -> list[Problem]:
 
 def _nobody(design: Design, wiring: Wiring) -> Iterator[Problem]:
     if all(component.part != "people" for component in design.boxes):
-        x = min((component.x - fixes.COLUMN for component in design.boxes), default=0)
+        x = min((component.x - edits.COLUMN for component in design.boxes), default=0)
         fix = Change(
-            boxes=(fixes.new_component(design, "people", wiring.brief.users[0].region, x, 0),)
+            boxes=(edits.new_component(design, "people", wiring.brief.users[0].region, x, 0),)
         )
         yield Problem(text="Nobody sends a request.", fix_title="Add clients", fix=fix)
 
@@ -100,7 +100,7 @@ def _dead_ends(design: Design, wiring: Wiring) -> Iterator[Problem]:
                 fix_title=f"Connect it to {target.title}"
                 if target.id in wiring.components
                 else f"Add {wanted}",
-                fix=fixes.join(design, source, target),
+                fix=edits.join(design, source, target),
             )
 
 
@@ -117,7 +117,7 @@ def _entry(design: Design, wiring: Wiring, component: Component, task: Task) -> 
                 f"further than {callers[-1].title}.",
                 box=head.id,
                 fix_title=f"Connect {callers[-1].title} to {head.title}",
-                fix=fixes.join(design, callers[-1], head),
+                fix=edits.join(design, callers[-1], head),
             )
     return None
 
@@ -153,7 +153,7 @@ def _provision(
             return component
     is_placed = source.type.placed != "everywhere"
     region = source.region if is_placed else wiring.brief.users[0].region
-    new = fixes.beside(design, part, region, source)
+    new = edits.beside(design, part, region, source)
     if part != "provider":
         return new
     unnamed = (component for component in there if component["provider"] == "none")
@@ -176,7 +176,7 @@ def _split_data(design: Design, wiring: Wiring) -> Iterator[Problem]:
             yield removal(other, text)
         else:
             title = f"Make it a replica of {first.title}"
-            fix = fixes.join(design, first, other)
+            fix = edits.join(design, first, other)
             yield Problem(text=text, box=other.id, fix_title=title, fix=fix)
 
 
@@ -190,7 +190,7 @@ def _uncounted(design: Design, wiring: Wiring) -> Iterator[Problem]:
                 "is fine.",
                 box=component.id,
                 fix_title=f"Lead the requests past {component.title}",
-                fix=fixes.bypass(design, component),
+                fix=edits.bypass(design, component),
             )
 
 

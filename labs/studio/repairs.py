@@ -13,7 +13,7 @@ from labs.engine.definition import Parameter
 from labs.engine.errors import ParameterError
 from labs.engine.faults import words
 from labs.engine.regions import PLACES
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.causes import Suspect
 from labs.studio.causes.calls import list_callers
 from labs.studio.causes.consistency import add_key
@@ -58,7 +58,7 @@ def _retry_in_one_layer(before: Design, design: Design, brief: Brief) -> Design:
     for wire in _list_new_retries(before, design):
         for other in retrying:
             if other in list_callers(wiring, wire) or wire in list_callers(wiring, other):
-                design = changed(design, fixes.rewired(other, attempts=1))
+                design = changed(design, edits.rewired(other, attempts=1))
     return design
 
 

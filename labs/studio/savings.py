@@ -9,7 +9,7 @@ from labs.catalog.studio.palette import CORES
 from labs.catalog.studio.prices import quote
 from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.engine.errors import ParameterError
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.problems import problems
 from labs.studio.trials import Trials
 from labs.studio.verdict import DesignVerdict, ScenarioResult
@@ -32,7 +32,7 @@ class Saving(NamedTuple):
 def list_savings(design: Design, brief: Brief, component: Component) -> Iterator[Saving]:
     """The design without a component, and then with less of it, as far as those can work."""
     is_demanded = _is_demanded(design, brief, component)
-    options = {} if is_demanded else {"Without it": fixes.bypass(design, component)}
+    options = {} if is_demanded else {"Without it": edits.bypass(design, component)}
     options |= {words: Change(boxes=(less,)) for words, less in _shrink(component).items()}
     for words, change in options.items():
         try:

@@ -10,7 +10,7 @@ from labs.catalog.studio.design import Change, Component, Design, Wire, changed
 from labs.catalog.studio.palette import COMPUTE
 from labs.catalog.studio.wiring import Wiring
 from labs.engine.errors import ParameterError
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.ladder import list_chapters, list_earlier, list_open, read_solution
 from labs.studio.problems import problems
 
@@ -24,8 +24,8 @@ REPAIRS_MAX = 30
 ONE_MACHINE = Design(
     boxes=(
         Component(id="people", part="people", name="Customers"),
-        Component(id="shop", part="service", name="Shop", x=2 * fixes.COLUMN),
-        Component(id="database", part="database", name="Database", x=3 * fixes.COLUMN),
+        Component(id="shop", part="service", name="Shop", x=2 * edits.COLUMN),
+        Component(id="database", part="database", name="Database", x=3 * edits.COLUMN),
     ),
     wires=(
         Wire(id="people-shop", source="people", target="shop"),
@@ -70,8 +70,8 @@ def _deliver(design: Design, brief: Brief) -> Design:
             ends[box.id] = [twin]
             continue
         x = anchor.x + box.x
-        place = fixes.new_component(design, box.part, box.region, x, anchor.y + box.y)
-        added = replace(box, id=next(fixes.free_ids(design, box.id)), x=place.x, y=place.y)
+        place = edits.new_component(design, box.part, box.region, x, anchor.y + box.y)
+        added = replace(box, id=next(edits.free_ids(design, box.id)), x=place.x, y=place.y)
         if box.role == "database" and ends["database"]:
             added = _match_leader(added, ends["database"][0])
         design, ends[box.id] = changed(design, Change(boxes=(added,))), [added]
@@ -108,7 +108,7 @@ def _connect(
 ) -> Design:
     for source in sources:
         for target in targets:
-            id = next(fixes.free_ids(design, wire.id))
+            id = next(edits.free_ids(design, wire.id))
             added = replace(wire, id=id, source=source.id, target=target.id)
             design = changed(design, Change(wires=(added,)))
     return design
@@ -119,7 +119,7 @@ def _spread(design: Design) -> Design:
     placed: list[Component] = []
     for box in design.boxes:
         if any(is_overlap(box, one) for one in placed):
-            free = fixes.new_component(design, box.part, box.region, box.x, box.y)
+            free = edits.new_component(design, box.part, box.region, box.x, box.y)
             design = changed(design, Change(boxes=(replace(box, x=free.x, y=free.y),)))
         placed.append(design.boxes[len(placed)])
     return design

@@ -50,13 +50,13 @@ class Names:
             return False
         return earlier.spec == question.spec
 
-    def is_published(self, question: Question) -> bool:
+    def is_unchanged(self, question: Question) -> bool:
         earlier = self.published.get(question.uid)
         return earlier is not None and earlier.source == question.source
 
     def drop_published(self, problems: list[Problem], asked: list[Question]) -> list[Problem]:
         """Without the computed problems of questions that are published as they stand."""
-        known = [found for one in asked if self.is_published(one) for found in one.problems]
+        known = [found for one in asked if self.is_unchanged(one) for found in one.problems]
         return [problem for problem in problems if not (problem.is_computed and problem in known)]
 
     def beside(self, number: str, defined: Iterable[blocks.ConceptBlock]) -> Names:
@@ -264,12 +264,12 @@ def wrong(
     for question in questions:
         found += wrong_name(question, number, names, seen)
         seen.add(question.uid)
-        if question.problems and names.is_published(question):
+        if question.problems and names.is_unchanged(question):
             continue
         found += wrong_concepts(question, names)
         with labs.trial_runs(labs.are_trials_wanted() and not names.has_published_runs(question)):
             found += registry.type_of(question.type).problems(question, lab_info)
-        if not names.is_published(question):  # or a stricter release would stop its lesson
+        if not names.is_unchanged(question):  # or a stricter release would stop its lesson
             found += survey.find_problems(question)
     return found
 

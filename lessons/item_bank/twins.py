@@ -55,7 +55,7 @@ def find_open_twins(uids: Collection[str], lessons: Q) -> list[tuple[str, Questi
     ]
 
 
-def check_twins(lesson: Lesson, text: Text, author: AnyUser) -> Iterator[Problem]:
+def check_twins(lesson: Lesson, text: Text, author: AnyUser | None) -> Iterator[Problem]:
     """Warns where a private question of the text has a twin that more people can practise, and the
     other way round. Of other lessons' private questions it compares only the author's own, so that
     a warning confirms nothing about a colleague's exam.

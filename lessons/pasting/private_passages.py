@@ -355,7 +355,7 @@ class Screener:
                 self.is_in_key = is_repeated or bool(reason and PLURAL.search(title))
                 self.note_question(words, is_new_topic=True)
             follows_question = self.follows_question
-            labels = (judge_line(line, follows_question) for line in others)
+            labels = (judge_slide_line(line, follows_question) for line in others)
             if reason := reason or next(filter(None, labels), ""):
                 self.last_slide = (self.last_slide[0], reason)
                 yield self.cut_rows(row, stop, reason)
@@ -437,8 +437,8 @@ def find_outputs_end(blocks: Sequence[Block], at: int) -> int:
     return stop
 
 
-def judge_line(line: str, follows_question: bool) -> str:
-    """Of a slide, below its title. An outline may well list "Solution"."""
+def judge_slide_line(line: str, follows_question: bool) -> str:
+    """Why a line below a slide's title is private, or "". An outline may well list "Solution"."""
     if titles.EXPLAINING.match(line) or titles.is_answer(line.rstrip(".")):
         return titles.ANSWERS if follows_question else ""
     is_marked = choices.remove_marks(f"- {line}", follows_question) != f"- {line}"

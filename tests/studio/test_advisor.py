@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from labs.catalog.studio.design import changed
 from labs.catalog.studio.wiring import Wiring
-from labs.studio import fixes, shop
+from labs.studio import edits, shop
 from labs.studio.advisor import NOT_FOUND, advise
 from labs.studio.causes.calls import list_callers
 from labs.studio.judge import judge
@@ -41,7 +41,7 @@ def test_retries_move_to_the_layer_that_covers_both_crashes():
     brief = briefs()["shop-6"]
     design = shop.make_start(brief)
     inner = next(one for one in design.wires if (one.source, one.target) == ("shop", "database"))
-    steps = repair(changed(design, fixes.rewired(inner, attempts=4)), brief).steps
+    steps = repair(changed(design, edits.rewired(inner, attempts=4)), brief).steps
     assert "On the wire from Shop to Database, set “Attempts” to 1." in steps
 
 

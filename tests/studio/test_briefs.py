@@ -12,7 +12,7 @@ from labs.catalog.studio.design import Change, Wire, changed
 from labs.catalog.studio.prices import quote
 from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.catalog.studio.wiring import Wiring
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.judge import judge, mark_percent
 from labs.studio.library import briefs, list_standalone, reference
 from labs.studio.problems import problems
@@ -119,7 +119,7 @@ def test_a_reference_retries_in_one_layer_and_its_brief_says_what_is_not_judged(
 def test_long_timeouts_do_not_replace_the_idempotency_key(slug, name, wires, timeout_ms):
     design, brief = lacking(slug, "people", {"idempotency_key": "per-attempt"}), briefs()[slug]
     for wire in (wire for wire in design.wires if wire.id in wires):
-        design = changed(design, fixes.rewired(wire, timeout_ms=timeout_ms))
+        design = changed(design, edits.rewired(wire, timeout_ms=timeout_ms))
     only = tuple(day for day in brief.days if day.name == name)
     assert "twice" in judge(design, replace(brief, days=only), explain=False).days[-1].text
 

@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from labs.catalog.studio.design import Change, changed
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.judge import judge
 from labs.studio.library import briefs, reference
 from labs.studio.repairs import list_repairs
@@ -23,7 +23,7 @@ TEXTBOOK = drawing(
 
 
 def textbook(**settings):
-    return changed(TEXTBOOK, fixes.rewired(TEXTBOOK.wires[1], attempts=2, **settings))
+    return changed(TEXTBOOK, edits.rewired(TEXTBOOK.wires[1], attempts=2, **settings))
 
 
 @pytest.mark.parametrize("explain", [True, False])

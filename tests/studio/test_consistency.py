@@ -14,7 +14,7 @@ from labs.catalog.studio.palette import OFFERED_BY, ZONES
 from labs.catalog.studio.placement import placements_of
 from labs.catalog.studio.prices import quote
 from labs.engine import testing
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.brief_text import BriefError, parse_brief
 from labs.studio.judge import as_judged
 from labs.studio.problems import problems
@@ -70,7 +70,7 @@ def draw_two_regions(**database):
 
 def rewire(design, id, **settings):
     wire = next(wire for wire in design.wires if wire.id == id)
-    return changed(design, fixes.rewired(wire, **settings))
+    return changed(design, edits.rewired(wire, **settings))
 
 
 def play_incident(design, what, turn=0, brief=BRIEF, **fields):

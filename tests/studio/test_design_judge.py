@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from labs.catalog.studio.design import Change, changed
 from labs.catalog.studio.prices import quote
 from labs.catalog.studio.stats import ORDINARY_DAY
-from labs.studio import fixes, scenario_run
+from labs.studio import edits, scenario_run
 from labs.studio.advisor import advise
 from labs.studio.judge import judge
 from labs.studio.library import briefs, reference
@@ -161,7 +161,7 @@ def test_no_zone_is_safe():
 
 def test_a_fallback_does_not_replace_a_provider_on_an_ordinary_day():
     design = reference("sale-day")
-    design = changed(design, fixes.rewired(design.wires[-1], timeout_ms=10))
+    design = changed(design, edits.rewired(design.wires[-1], timeout_ms=10))
     played = play_scenario(design, briefs()["sale-day"], ORDINARY_DAY, 1)
     assert "Only 0 % of the “page” requests were served" in played.result.text
 

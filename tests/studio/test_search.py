@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from labs.catalog.studio.brief import Brief, Incident
 from labs.catalog.studio.design import Change, Component, changed, plain, read
-from labs.studio import fixes, library
+from labs.studio import edits, library
 from labs.studio.incidents import own_shop
 from labs.studio.incidents.files import Setting, configure
 from labs.studio.judge import SEEDS, judge
@@ -79,7 +79,7 @@ def test_a_machine_that_answers_with_errors_needs_retries():
     scenario = write_night("failing-machine", 1, SHOP)
     assert play(OURS, SHOP, scenario, 1).result.met
     wire = next(one for one in OURS.wires if one.id == "balancer-shop")
-    run = play(changed(OURS, fixes.rewired(wire, attempts=1)), SHOP, scenario, 1)
+    run = play(changed(OURS, edits.rewired(wire, attempts=1)), SHOP, scenario, 1)
     assert not run.result.met and "answered with errors" in run.suspects[0].text
 
 

@@ -11,7 +11,7 @@ from labs.catalog.studio.design import Change, Wire, changed
 from labs.catalog.studio.prices import quote
 from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.catalog.studio.wiring import Wiring
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.advisor import advise
 from labs.studio.judge import SEEDS, judge
 from labs.studio.scenario_run import play
@@ -49,10 +49,10 @@ def play_trouble(design, brief):
 def edit(design, id, **values):
     """Changes a component or a wire. Without values, its callers are wired past the component."""
     if wire := next((one for one in design.wires if one.id == id), None):
-        return changed(design, fixes.rewired(wire, **values))
+        return changed(design, edits.rewired(wire, **values))
     [box] = [one for one in design.boxes if one.id == id]
     if not values:
-        return changed(design, fixes.bypass(design, box))
+        return changed(design, edits.bypass(design, box))
     box = replace(box, zones=values.pop("zones", box.zones)).having(**values)
     return changed(design, Change(boxes=(box,)))
 
@@ -188,9 +188,9 @@ def test_advice_names_a_follower_too_many_although_the_others_are_needed():
 @pytest.mark.full
 def test_advice_names_waste_that_is_cheaper_than_most_of_the_capstone():
     brief, ours = CHAPTERS[10], read_solution("shop-10").design
-    spare = fixes.new_component(ours, "balancer", "london", 0, 900)
+    spare = edits.new_component(ours, "balancer", "london", 0, 900)
     wire = next(one for one in ours.wires if one.id == "l-limiter-l-shop")
-    design = changed(ours, fixes.insert(ours, replace(spare, name="Spare"), [wire]))
+    design = changed(ours, edits.insert(ours, replace(spare, name="Spare"), [wire]))
     steps = advise(design, brief, judge(design, brief, (1,), explain=False)).steps
     assert any(one.startswith("Spare: Without it, every scenario still passed") for one in steps)
 

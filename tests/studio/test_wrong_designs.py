@@ -12,7 +12,7 @@ from labs.catalog.studio.load_generator import LoadGenerator
 from labs.catalog.studio.scenarios import nodes
 from labs.engine.event_queue import CHAOS
 from labs.engine.simulation import Simulation
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.brief_text import BriefError, parse_brief
 from labs.studio.ladder import FOLDER
 from labs.studio.library import briefs, reference
@@ -39,7 +39,7 @@ def test_a_crash_of_workers_strikes_a_service_that_does_their_job():
     [workers] = [one for one in design.boxes if one.part == "workers"]
     design = changed(design, Change(boxes=(replace(workers, part="service"),)))
     for wire in (one for one in design.wires if "workers" in (one.source, one.target)):
-        design = changed(design, fixes.rewired(wire, timeout_ms=10_000))
+        design = changed(design, edits.rewired(wire, timeout_ms=10_000))
     result = play_named(design, PAYMENTS, "slow-payment").result
     assert "The machine workers.1 was lost." in result.text and "charged twice" in result.text
     assert play_named(design, replace(PAYMENTS, aims_incidents=UNSET), "slow-payment").result.met
@@ -114,7 +114,7 @@ def test_a_brief_cannot_demand_charges_that_nobody_makes():
 def test_retries_in_every_layer_lose_the_storm_and_are_named_as_its_cause():
     design = reference("shop-6")
     for wire in (one for one in design.wires if one.target != "reviews"):
-        design = changed(design, fixes.rewired(wire, attempts=4, backoff="at once"))
+        design = changed(design, edits.rewired(wire, attempts=4, backoff="at once"))
     run = play_named(design, RETRIES, "storm")
     assert not run.result.met
     assert run.suspects[0].text == (

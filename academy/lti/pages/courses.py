@@ -140,7 +140,7 @@ def overview(found: SchoolClass, course: Course, columns: list[Column]) -> dict[
 
 @login_required
 @require_POST
-def change(request: HttpRequest, pk: int, course: int) -> HttpResponse:
+def change_course(request: HttpRequest, pk: int, course: int) -> HttpResponse:
     found = require_instructor(request, pk)
     chosen = get_object_or_404(Course, pk=course, school_class=found)
     columns, form = select_columns(found), request.POST

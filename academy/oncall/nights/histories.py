@@ -94,7 +94,7 @@ class History:
         ]
         return Series(chapter=chapter, is_ours=is_ours, origin=origin, nights=nights)
 
-    def write_request(self, series: Series) -> Request:
+    def build_request(self, series: Series) -> Request:
         accepted = (night.found for night in series.nights if night.risk)
         replayed = series.repaired[1 - REPLAYED_MAX :]
         return Request(

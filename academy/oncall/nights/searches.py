@@ -42,7 +42,7 @@ def start_search(user: User, is_ours: bool) -> None:
         is_ours=series.is_ours,
         origin=series.origin,
         drawing=series.drawing,
-        request=plain(history.write_request(series)),
+        request=plain(history.build_request(series)),
         search=search,
     )
 

@@ -9,7 +9,7 @@ from labs.catalog.studio.wiring import Wiring
 from labs.engine import regions
 from labs.engine.faults import words
 from labs.parts.clients.browsers import count_round_trips
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.causes.components import with_cdn, with_queue
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.load import own_jobs, relieve
@@ -43,7 +43,7 @@ def providers(run: Evidence) -> Iterator[Suspect]:
                 f"{component.title} was slow, and {run.name(wire)} has a timeout of "
                 f"{wire['timeout_ms']:,} ms{'' if wire['fallback'] else ' and no fallback'}."
             )
-            change = fixes.rewired(wire, timeout_ms=short_ms, fallback=True)
+            change = edits.rewired(wire, timeout_ms=short_ms, fallback=True)
             yield Suspect(wire.id, text, f"a fallback after {short_ms:,} ms", change)
 
 
@@ -56,7 +56,7 @@ def wires(run: Evidence) -> Iterator[Suspect]:
             yield from _to_stopped(run, wire) if is_dead else _too_short(run, wire)
         for name in (name for name in GUARDS if wire[name] and run.counted(wire, "unsent")):
             text = f"The {GUARDS[name]} of {run.name(wire)}, set to {wire[name]}, refused calls."
-            change = fixes.rewired(wire, **{name: LOOSEST[name]})
+            change = edits.rewired(wire, **{name: LOOSEST[name]})
             yield Suspect(wire.id, text, f"a {GUARDS[name]} of {LOOSEST[name]}", change)
 
 
@@ -80,7 +80,7 @@ def _from_further_up(run: Evidence, wire: Wire) -> Iterator[Suspect]:
             f"Calls went to a machine of {target.title} that had stopped, and {run.name(wire)} has "
             f"a timeout of {wire['timeout_ms']:,} ms."
         )
-        change = fixes.rewired(wire, timeout_ms=CACHE_TIMEOUT_MS)
+        change = edits.rewired(wire, timeout_ms=CACHE_TIMEOUT_MS)
         yield Suspect(wire.id, text, f"a timeout of {CACHE_TIMEOUT_MS} ms", change)
     for layer in layers if wire["attempts"] == 1 else ():
         text = (
@@ -89,7 +89,7 @@ def _from_further_up(run: Evidence, wire: Wire) -> Iterator[Suspect]:
         )
         longest_ms = max(50, run.limit_ms // LOOSEST["attempts"] // 50 * 50)
         for timeout_ms in (min(layer["timeout_ms"], longest_ms), longest_ms):
-            change = fixes.rewired(layer, timeout_ms=timeout_ms, attempts=LOOSEST["attempts"])
+            change = edits.rewired(layer, timeout_ms=timeout_ms, attempts=LOOSEST["attempts"])
             yield Suspect(layer.id, text, f"more attempts of {timeout_ms:,} ms", change)
 
 
@@ -114,7 +114,7 @@ def _to_stopped(run: Evidence, wire: Wire) -> Iterator[Suspect]:
             f"{more} attempts": more > attempts,
             "health checks": not wire["checks"],
         }
-        change = fixes.rewired(wire, timeout_ms=new_ms, attempts=more, checks=True)
+        change = edits.rewired(wire, timeout_ms=new_ms, attempts=more, checks=True)
         remedy = words([one for one in remedies if remedies[one]])
         yield Suspect(wire.id, text, remedy, change, symptom)
 
@@ -130,7 +130,7 @@ def _too_short(run: Evidence, wire: Wire) -> Iterator[Suspect]:
     # A wire that retries must keep time for its other attempts.
     shorter_ms = (3 * wire["timeout_ms"] // 2, 2 * wire["timeout_ms"]) * (wire["attempts"] > 1)
     for longer_ms in (min(10_000, ms) for ms in (*shorter_ms, longest_ms)):
-        change = fixes.rewired(wire, timeout_ms=longer_ms)
+        change = edits.rewired(wire, timeout_ms=longer_ms)
         yield Suspect(wire.id, text, f"a timeout of {longer_ms:,} ms", change)
 
 

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from labs.catalog.studio.design import Change, Component, Design, Wire
 from labs.catalog.studio.palette import MACHINES
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.remedies import Suspect
 
@@ -18,18 +18,18 @@ def with_cdn(run: Evidence, culprit: str, text: str) -> Iterator[Suspect]:
     if run.of_type("cdn"):
         return
     for source in (run.of_type("dns") or run.of_type("people"))[:1]:
-        cdn = fixes.beside(run.design, "cdn", source.region, source)
+        cdn = edits.beside(run.design, "cdn", source.region, source)
         stale_s = (kind.stale_s for kind in run.wiring.brief.requests if kind.public)
         cdn = cdn.having(ttl_s=max([cdn["ttl_s"], *stale_s]))
-        change = fixes.insert(run.design, cdn, run.wiring.out[source.id])
+        change = edits.insert(run.design, cdn, run.wiring.out[source.id])
         yield Suspect(culprit, text, "a CDN", change)
 
 
 def with_queue(run: Evidence, service: Component, text: str, slow: Wire | None = None) -> Suspect:
     """Workers do the jobs of the service, and take over its calls on the `slow` wire."""
-    queue = fixes.beside(run.design, "queue", service.region, service)
-    workers = fixes.beside(run.design, "workers", service.region, queue)
-    ids = fixes.free_ids(run.design, "wire")
+    queue = edits.beside(run.design, "queue", service.region, service)
+    workers = edits.beside(run.design, "workers", service.region, queue)
+    ids = edits.free_ids(run.design, "wire")
     wires = [
         Wire(id=next(ids), source=service.id, target=queue.id),
         Wire(id=next(ids), source=queue.id, target=workers.id),
@@ -74,6 +74,6 @@ def complete(run: Evidence, suspect: Suspect) -> Suspect:
 def _add_balancer(
     design: Design, change: Change, source: Component, target: Component, wire: Wire
 ) -> Change:
-    balancer = fixes.beside(design, "balancer", target.region, source)
-    between = fixes.insert(design, balancer, [wire])
+    balancer = edits.beside(design, "balancer", target.region, source)
+    between = edits.insert(design, balancer, [wire])
     return Change(boxes=(*change.boxes, *between.boxes), wires=(*change.wires, *between.wires))

@@ -21,7 +21,7 @@ from labs.catalog.studio.placement import WITNESS
 from labs.catalog.studio.stores import PaymentProvider
 from labs.engine import regions
 from labs.engine.faults import words
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.remedies import Suspect
 
@@ -163,7 +163,7 @@ def find_unreachable_leaders(run: Evidence) -> Iterator[Suspect]:
             other = run.wiring.components[id]
             if id not in called and not run.is_lost(other):
                 text = f"{other.title} could take over, but {service.title} has no wire to it."
-                change = fixes.join(run.design, service, other)
+                change = edits.join(run.design, service, other)
                 symptom = f"{other.title} could take over, but {service.title} never called it."
                 yield Suspect(service.id, text, f"a wire to {other.title}", change, symptom)
 
@@ -253,7 +253,7 @@ def find_missing_retries(run: Evidence) -> Iterator[Suspect]:
         if (attempts, timeout_ms) == (ATTEMPTS, wire["timeout_ms"]):
             continue
         has = f"{attempts} attempts of {wire['timeout_ms']:,} ms" if attempts > 1 else "no retries"
-        change = fixes.rewired(wire, attempts=ATTEMPTS, timeout_ms=timeout_ms)
+        change = edits.rewired(wire, attempts=ATTEMPTS, timeout_ms=timeout_ms)
         remedy = f"{ATTEMPTS} attempts of {timeout_ms:,} ms on that wire"
         text = f"{trouble}, and {run.name(wire)} has {has}."
         yield Suspect(wire.id, text, remedy, change, symptom=f"{trouble}.")

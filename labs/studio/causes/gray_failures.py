@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from labs.catalog.studio.design import Component, Wire
 from labs.catalog.studio.scenarios import pick_victim
 from labs.parts.balancing import algorithms
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.causes.calls import list_callers
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.remedies import Suspect, more_capacity
@@ -38,11 +38,11 @@ def _blame_slowness(run: Evidence, component: Component, wires: list[Wire]) -> I
         "requests, and they waited too long for it."
     )
     for wire in wires:
-        change = fixes.rewired(wire, rule=algorithms.LEAST_CONNECTIONS)
+        change = edits.rewired(wire, rule=algorithms.LEAST_CONNECTIONS)
         yield Suspect(wire.id, text, "the rule of least connections", change)
         attempts = max(ATTEMPTS, wire["attempts"])
         for timeout_ms in (run.limit_ms * 5 // 8, run.limit_ms // 2):
-            change = fixes.rewired(wire, timeout_ms=max(10, timeout_ms), attempts=attempts)
+            change = edits.rewired(wire, timeout_ms=max(10, timeout_ms), attempts=attempts)
             yield Suspect(wire.id, text, "an earlier retry on another machine", change)
     yield from more_capacity(component, text)
 
@@ -53,11 +53,11 @@ def _blame_errors(run: Evidence, component: Component, wires: list[Wire]) -> Ite
         "too few of its requests were retried on another machine."
     )
     for wire in wires:
-        change = fixes.rewired(wire, attempts=max(ATTEMPTS, wire["attempts"]), budget_percent=0)
+        change = edits.rewired(wire, attempts=max(ATTEMPTS, wire["attempts"]), budget_percent=0)
         yield Suspect(wire.id, text, "retries on another machine", change)
         for limited in (
             one for one in (wire, *list_callers(run.wiring, wire)) if one["budget_percent"]
         ):
-            change = fixes.rewired(limited, budget_percent=100)
+            change = edits.rewired(limited, budget_percent=100)
             yield Suspect(limited.id, text, "a larger retry budget", change)
     yield from more_capacity(component, text)

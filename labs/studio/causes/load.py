@@ -9,7 +9,7 @@ from labs.catalog.studio.stores import Queue
 from labs.catalog.studio.wiring import Task
 from labs.engine import limits
 from labs.engine.faults import words
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.causes.components import as_fleet, complete, with_cdn, with_queue
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.remedies import Suspect, more_capacity, raised, with_settings
@@ -61,8 +61,8 @@ def flood(run: Evidence) -> Iterator[Suspect]:
         source, target = run.ends(wire)
         is_entry = target.part in COMPUTE and source.part not in (*COMPUTE, "queue", "workers")
         if is_entry and target.id not in guarded:
-            limiter = fixes.beside(run.design, "gateway", target.region, source)
-            change = fixes.insert(run.design, limiter.having(requests=USER_LIMIT), [wire])
+            limiter = edits.beside(run.design, "gateway", target.region, source)
+            change = edits.insert(run.design, limiter.having(requests=USER_LIMIT), [wire])
             text = f"The whole flood reached {target.title}, because no rate limiter protects it."
             symptom = f"The whole flood reached {target.title}."
             yield Suspect(target.id, text, "a rate limiter in front of it", change, symptom)
@@ -90,9 +90,9 @@ def find_uncached_reads(run: Evidence) -> Iterator[Suspect]:
                 f"{database.title} was {state}, and it answers {names} again and again, although "
                 "the brief allows a stale answer."
             )
-            cache = fixes.beside(run.design, "cache", source.region, source)
+            cache = edits.beside(run.design, "cache", source.region, source)
             cache = cache.having(ttl_s=max(cache["ttl_s"], *(kind.stale_s for kind in cacheable)))
-            change = fixes.insert(run.design, cache, [wire])
+            change = edits.insert(run.design, cache, [wire])
             symptom = f"{database.title} was {state}, and most of its work was for {names}."
             yield Suspect(database.id, text, "a cache in front of it", change, symptom)
 

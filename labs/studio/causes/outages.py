@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from labs.catalog.studio.design import Change, Component, Wire
 from labs.catalog.studio.palette import COMPUTE, PROXIES, ZONES
 from labs.catalog.studio.scenarios import list_unstruck
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.causes.components import complete
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.remedies import Suspect, with_settings
@@ -73,11 +73,11 @@ def _connect_standby(run: Evidence, dead: Wire, text: str) -> Iterator[Suspect]:
     for entry in run.wiring.of_type(*PROXIES, *COMPUTE):
         if entry.id in called or entry.part not in source.type.asks or run.has_stopped(entry):
             continue
-        change = fixes.join(run.design, source, entry)
+        change = edits.join(run.design, source, entry)
         if source.part == "people":  # who know only one address
-            dns = fixes.beside(run.design, "dns", source.region, source).having(ttl_s=1)
+            dns = edits.beside(run.design, "dns", source.region, source).having(ttl_s=1)
             with_wire = replace(run.design, wires=run.design.wires + change.wires)
-            change = fixes.insert(with_wire, dns, [dead, *change.wires])
+            change = edits.insert(with_wire, dns, [dead, *change.wires])
         yield Suspect(dead.id, text, f"a wire to {entry.title}", change)
 
 
@@ -130,9 +130,9 @@ def _single_point(component: Component) -> Suspect:
 def _unbalanced(run: Evidence, wire: Wire) -> Suspect:
     source, target = run.ends(wire)
     text = f"{source.title} can reach only the first machine of {target.title}, which stopped."
-    balancer = fixes.beside(run.design, "balancer", target.region, source)
-    change = fixes.insert(run.design, balancer, [wire])
+    balancer = edits.beside(run.design, "balancer", target.region, source)
+    change = edits.insert(run.design, balancer, [wire])
     entry, onward = change.wires
-    retrying = fixes.rewired(onward, timeout_ms=run.short_timeout_ms(), attempts=3).wires
+    retrying = edits.rewired(onward, timeout_ms=run.short_timeout_ms(), attempts=3).wires
     remedy = "a load balancer that retries in between"
     return Suspect(wire.id, text, remedy, replace(change, wires=(entry, *retrying)))

@@ -6,7 +6,7 @@ from math import prod
 from labs.catalog.studio.design import Change, Wire
 from labs.catalog.studio.palette import COMPUTE
 from labs.engine.faults import words
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.causes.calls import list_callers
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.remedies import Suspect
@@ -37,7 +37,7 @@ def find_retry_storms(run: Evidence) -> Iterator[Suspect]:
         if layers[1:]:
             yield Suspect(layers[0].id, text, "retries in one layer", _keep_one_layer(run, layers))
         elif not layers[0]["budget_percent"]:
-            change = fixes.rewired(layers[0], budget_percent=BUDGET_PERCENT)
+            change = edits.rewired(layers[0], budget_percent=BUDGET_PERCENT)
             symptom = f"Retries on {run.name(layers[0])} kept {target.title} overloaded."
             remedy = f"a retry budget of {BUDGET_PERCENT} %"
             yield Suspect(layers[0].id, text, remedy, change, symptom)
@@ -47,6 +47,6 @@ def _keep_one_layer(run: Evidence, layers: list[Wire]) -> Change:
     """A balancer's, if there is one, because it can choose another machine."""
     kept = next((one for one in reversed(layers) if run.ends(one)[0].role == "proxy"), layers[0])
     others = (one for one in run.wires if one != kept and one["attempts"] > 1)
-    changes = [fixes.rewired(one, attempts=1) for one in others]
-    changes.append(fixes.rewired(kept, budget_percent=kept["budget_percent"] or BUDGET_PERCENT))
+    changes = [edits.rewired(one, attempts=1) for one in others]
+    changes.append(edits.rewired(kept, budget_percent=kept["budget_percent"] or BUDGET_PERCENT))
     return Change(wires=tuple(wire for change in changes for wire in change.wires))

@@ -10,7 +10,7 @@ from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import Design, Settings, read_design
 from labs.studio.dealt.briefs import HOME, PAYMENT, STALE_S
 from labs.studio.dealt.traits import FOLLOWER
-from labs.studio.fixes import COLUMN
+from labs.studio.edits import COLUMN
 
 ROW = 160
 ZONES = ["a", "b"]

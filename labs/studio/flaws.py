@@ -10,7 +10,7 @@ from labs.catalog.studio.palette import ALL, COMPUTE, MAJORITY, NONE
 from labs.catalog.studio.placement import one_way_us, placements_of
 from labs.catalog.studio.prices import quote
 from labs.catalog.studio.wiring import SERVICES, SINKS, Task, Wiring, accepts, cache_ttl_s, carries
-from labs.studio import fixes
+from labs.studio import edits
 from labs.studio.ladder import list_open
 from labs.studio.verdict import Problem
 
@@ -33,17 +33,17 @@ def _wires(design: Design, wiring: Wiring) -> Iterator[Problem]:
         trip_ms = min(one_way_us(one, there[0]) for one in here) // 500
         if not any(carries(wire, task) for task in wiring.tasks):
             text = f"This wire carries “{wire['carries']}”, and the brief has no such request."
-            title, fix = "Let it carry all requests", fixes.rewired(wire, carries=ALL)
+            title, fix = "Let it carry all requests", edits.rewired(wire, carries=ALL)
         elif wire["timeout_ms"] <= trip_ms:
             text = (
                 f"The timeout ends before any answer can come: the round trip takes {trip_ms} ms."
             )
-            title, fix = "Wait for a second", fixes.rewired(wire, timeout_ms=1000)
+            title, fix = "Wait for a second", edits.rewired(wire, timeout_ms=1000)
         elif source.type.placed == "everywhere" and there[0].zone and len(there) > 1:
             text = f"{source.title} can reach only the first machine of {target.title}."
             title = "Put a load balancer in between"
-            between = fixes.beside(design, "balancer", target.region, source)
-            fix = fixes.insert(design, between, [wire])
+            between = edits.beside(design, "balancer", target.region, source)
+            fix = edits.insert(design, between, [wire])
         else:
             continue
         yield Problem(text=text, wire=wire.id, fix_title=title, fix=fix)
@@ -58,9 +58,9 @@ def _one_address(design: Design, wiring: Wiring) -> Iterator[Problem]:
         if len({entry.target for entry in entries}) < 2:
             continue
         if "dns" in list_open(wiring.brief).parts:
-            between = names or fixes.beside(design, "dns", component.region, component)
+            between = names or edits.beside(design, "dns", component.region, component)
             others = [one for one in entries if one.target != between.id]
-            title, fix = "Let DNS choose", fixes.insert(design, between, others)
+            title, fix = "Let DNS choose", edits.insert(design, between, others)
         else:
             title, fix = _join_entries(design, wiring, entries)
         text = "Users know one address for a request, so they use only one of these wires."
@@ -75,8 +75,8 @@ def _join_entries(design: Design, wiring: Wiring, entries: list[Wire]) -> tuple[
             title = f"Remove the wire that bypasses {wiring.components[entry.target].title}"
             return title, Change(remove=shortcuts)
     users, first = (wiring.components[id] for id in (entries[0].source, entries[0].target))
-    between = fixes.beside(design, "balancer", first.region, users)
-    return "Put a load balancer in between", fixes.insert(design, between, entries)
+    between = edits.beside(design, "balancer", first.region, users)
+    return "Put a load balancer in between", edits.insert(design, between, entries)
 
 
 def _idle(design: Design, wiring: Wiring) -> Iterator[Problem]:
@@ -114,7 +114,7 @@ def _find_missing_wire(design: Design, wiring: Wiring, service: Component) -> Pr
                 "needs, so it is sent no requests.",
                 box=service.id,
                 fix_title=f"Connect {service.title} to {target.title}",
-                fix=fixes.join(design, service, target),
+                fix=edits.join(design, service, target),
             )
     return None
 
@@ -130,14 +130,14 @@ def _connection(design: Design, wiring: Wiring, component: Component, text: str)
         return Problem(text=text, box=component.id, fix_title=title, fix=fix)
     if component.role == "cache" and not wiring.out[component.id]:
         for service in wiring.of_type(*SERVICES):
-            fix = fixes.join(design, service, component)
+            fix = edits.join(design, service, component)
             joined = Wiring(replace(design, wires=design.wires + fix.wires), wiring.brief)
             if any(cache == component for cache, _ in joined.list_lookups()):
                 title = f"Connect {service.title} to {component.title}"
                 return Problem(text=text, box=component.id, fix_title=title, fix=fix)
     if (edge := next(iter(wiring.of_type("dns", "cdn")), None)) and _is_standby(wiring, component):
         title = f"Connect {edge.title} to {component.title}"
-        fix = fixes.join(design, edge, component)
+        fix = edits.join(design, edge, component)
         return Problem(text=text, box=component.id, fix_title=title, fix=fix)
     last = wiring.components[wiring.downstream(component.id)[-1]]
     jobs = [one for one in wiring.tasks if one.kind.may_wait(one.need) and last.role == "workers"]
@@ -146,7 +146,7 @@ def _connection(design: Design, wiring: Wiring, component: Component, text: str)
     sink = next(iter(useful or wiring.of_type("database")), None)
     if last.role not in ("cache", "workers") or wiring.out[last.id] or sink is None:
         return removal(component, text)
-    title, fix = f"Connect {last.title} to {sink.title}", fixes.join(design, last, sink)
+    title, fix = f"Connect {last.title} to {sink.title}", edits.join(design, last, sink)
     return Problem(text=text, box=component.id, fix_title=title, fix=fix)
 
 
@@ -194,7 +194,7 @@ def _find_cached_writes(design: Design, wiring: Wiring) -> Iterator[Problem]:
             "write. When the cache is down, the writes fail too.",
             box=cache.id,
             fix_title=f"Connect {service.title} to {database.title}",
-            fix=fixes.join(design, service, database),
+            fix=edits.join(design, service, database),
         )
 
 
