@@ -8,12 +8,3 @@ if sys.platform == "win32":  # for the installed command; manage.py says the sam
     )
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "academy.settings")
-
-
-def __getattr__(name: str) -> object:
-    """Celery takes long to import, so `celery_app` waits until somebody asks for it."""
-    if name != "celery_app":
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    from academy.celery import app
-
-    return app

@@ -82,7 +82,7 @@ def check_site(
     except LaunchError as error:
         if not old_revision or is_running(data):
             raise
-        # `install --upgrade` of 0.8.0 stops the site before the new version can check it.
+        # The operator has stopped the site and pulled the new version by hand.
         way = build_for_service(
             Record(old_schema="", old_revision=old_revision), machine.layout.typed
         )
