@@ -150,7 +150,7 @@ def test_a_hidden_page_sends_all_pending_answers_at_once_in_one_request(alice, l
     with alice.expect_response("**/drafts/") as reply:
         alice.evaluate(HIDE)
     assert list(reply.value.json()["answers"]) == ["1", "3", "4"]
-    drafts = AttemptItem.objects.exclude(draft=None).values_list("draft", flat=True)
+    drafts = AttemptItem.objects.filter(draft__isnull=False).values_list("draft", flat=True)
     assert list(drafts) == ["b", "150", "majority"]
     held[0].abort()
 

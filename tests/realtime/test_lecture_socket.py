@@ -84,7 +84,7 @@ def test_the_position_outlasts_redis_and_the_presenters_tab(served, other_site, 
     with attend(served, ines, lecture) as presenter:
         until(presenter, kind="cue")
         presenter.send(cue(lecture, 5))
-        eventually("the stored cue", Lecture.objects.exclude(cue=None).exists)
+        eventually("the stored cue", Lecture.objects.filter(cue__isnull=False).exists)
     stream.connection().delete(cues.key(lecture.school_class_id))
     with attend(other_site, alice, lecture) as late:
         assert until(late, kind="cue")[-1]["t_us"] == 5

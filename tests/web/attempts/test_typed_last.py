@@ -136,7 +136,7 @@ def test_only_its_student_saves_answers_to_an_attempt(schedule, as_user, bob):
         assert as_user(bob).post(f"{page.url}drafts/", fields).status_code == 404
         assert Client().post(f"{page.url}drafts/", fields, headers=JSON).status_code == 401
     assert page.client.get(f"{page.url}drafts/").status_code == 405
-    assert not AttemptItem.objects.exclude(draft=None).exists()
+    assert not AttemptItem.objects.filter(draft__isnull=False).exists()
 
 
 @pytest.mark.parametrize("headers", [None, JSON])
