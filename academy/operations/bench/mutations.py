@@ -63,7 +63,7 @@ def walk(node: ast.AST, function: str) -> Iterator[tuple[str, ast.AST]]:
                 return
             function = name
     yield function, node
-    if not isinstance(node, ast.JoinedStr):  # Python 3.11 has no positions inside an f-string
+    if not isinstance(node, ast.JoinedStr):  # a change inside one would only reword a text
         for child in ast.iter_child_nodes(node):
             yield from walk(child, function)
 

@@ -3,8 +3,8 @@
 A Word file has them as XML. Word's clipboard has the same elements inside a comment of its HTML,
 mixed with spans and followed by a picture of the equation.
 
-No library fits: `omml2latex` does not load on Python 3.11, `officemath2latex` silently drops
-brackets that it does not know, and `dwml` has had no release since 2020.
+We convert them ourselves, because `officemath2latex` silently drops brackets that it does not know,
+and `dwml` has had no release since 2020.
 """
 
 import re
