@@ -2,6 +2,7 @@
 
 import inspect
 import re
+from annotationlib import Format
 from importlib import import_module
 from inspect import Parameter
 from pathlib import Path
@@ -63,11 +64,11 @@ def check_name(module, name, parameters):
     owner_name, _, member = name.rpartition(".")
     owner = getattr(module, owner_name) if owner_name else module
     if not hasattr(owner, member):
-        is_attribute = owner_name and member in inspect.get_annotations(owner)
+        is_attribute = owner_name and member in inspect.get_annotations(owner, format=Format.STRING)
         return [] if is_attribute else ["missing"]
     if not parameters:
         return []
-    actual = inspect.signature(getattr(owner, member))
+    actual = inspect.signature(getattr(owner, member), annotation_format=Format.STRING)
     without_self = [value for key, value in actual.parameters.items() if key != "self"]
     return find_breaks(parse_signature(parameters), actual.replace(parameters=without_self))
 
