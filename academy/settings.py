@@ -85,6 +85,7 @@ INSTALLED_APPS = [
     "academy.oncall",
     "academy.gradebook",
     "academy.planning",
+    "academy.grants",
     "academy.exams",
     "academy.insight",
     "academy.question_bank",

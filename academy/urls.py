@@ -21,6 +21,7 @@ urlpatterns = [
     path("classes/", include("academy.exams.invigilation.urls")),
     path("classes/", include("academy.insight.urls")),
     path("classes/", include("academy.planning.urls")),
+    path("classes/", include("academy.grants.urls")),
     path("classes/", include("academy.exams.urls")),
     path("classes/", include("academy.lectures.urls")),
     path("classes/", include("academy.privacy.class_deletion.urls")),

@@ -97,6 +97,7 @@ def is_told(field: Field) -> bool:
         or field.name in COUNTERS
         or field.name in ("import_report", "recent_imports")  # they quote a draft
         or field.name in ("progress_notice_at", "plan_exceptions")  # they would outlive the account
+        or field.name == "earlier_stays"  # it repeats the times of joining and leaving
     )
 
 

@@ -58,7 +58,8 @@ class Demand:
             counted = [
                 state
                 for state, undone in zip(states[start:end], self.undone[start:end], strict=True)
-                if state not in ("excused", "joined-late") and undone not in ("optional", "excused")
+                if state not in ("excused", "joined-late", "away")
+                and undone not in ("optional", "excused")
             ]
             yield Tally(
                 week=week,

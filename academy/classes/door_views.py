@@ -1,23 +1,16 @@
-"""Views that answer join requests and claims to a roster's line, and open or close the door."""
+"""Views that answer join requests, and open or close the door."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.urls import reverse
 from django.views.decorators.http import require_POST
 
-from academy.accounts import redirects
-from academy.classes import join_requests, members
+from academy.classes import join_requests
 from academy.classes.gates import require_instructor_of_open_class, require_staff_of_open_class
-from academy.classes.invitation_views import read_pairs
-from academy.classes.staff_views import report_closed_work
+from academy.classes.invitation_views import go_back, read_holder, read_pairs
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
-
-
-def go_back(request: HttpRequest, pk: int) -> HttpResponse:
-    return redirect(redirects.read_next(request) or reverse("classes:people", args=[pk]))
 
 
 @login_required
@@ -26,7 +19,7 @@ def let_in(request: HttpRequest, pk: int) -> HttpResponse:
     """The form names the requests and guesses that it showed, so later ones go on waiting."""
     school_class = require_instructor_of_open_class(request, pk)
     try:
-        count = join_requests.let_in(school_class, dict(read_pairs(request)))
+        count = join_requests.let_in(school_class, dict(read_pairs(request)), read_holder(request))
     except Refused as refused:
         messages.error(request, str(refused))
     else:
@@ -39,36 +32,15 @@ def let_in(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def decline(request: HttpRequest, pk: int, join_request: int) -> HttpResponse:
     school_class = require_instructor_of_open_class(request, pk)
-    school_class.join_requests.filter(pk=join_request).delete()
-    messages.success(request, "Declined the request.")
-    return go_back(request, pk)
-
-
-@login_required
-@require_POST
-def settle_claim(request: HttpRequest, pk: int, invitation: int, claimant: int) -> HttpResponse:
-    school_class = require_instructor_of_open_class(request, pk)
-    is_upheld = request.POST.get("do") == "give"
-    try:
-        with report_closed_work(request, school_class):
-            is_settled = members.settle_claim(
-                school_class, invitation, claimant, is_upheld=is_upheld
-            )
-    except Refused as refused:
-        messages.error(request, str(refused))
-        return go_back(request, pk)
-    if is_settled:
-        done = "Gave the place to its owner." if is_upheld else "The place stays as it was."
-        messages.success(request, f"{done} Nobody was removed, and each account keeps its work.")
-    else:
-        messages.info(request, "This has been settled in the meantime, so nothing was changed.")
+    join_requests.decline(school_class, join_request)
+    messages.success(request, "Declined the request. Their page of classes says so.")
     return go_back(request, pk)
 
 
 @login_required
 @require_POST
 def withdraw(request: HttpRequest, pk: int) -> HttpResponse:
-    join_requests.select_own(request.user).filter(school_class=pk).delete()
+    join_requests.withdraw(request.user, pk)
     messages.success(request, "You are no longer waiting for a place.")
     return redirect("classes:classes")
 

@@ -97,10 +97,12 @@ class ClassForm(forms.ModelForm):
 
     class Meta:
         model = SchoolClass
-        fields = ["name", "time_zone", "opens_on", "closes_on"]
+        fields = ["name", "time_zone", "opens_on", "closes_on", "assistants_grant_dates"]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if self.instance.pk is None:
+            del self.fields["assistants_grant_dates"]
         for name in ("opens_on", "closes_on") if hasattr(self.instance, "plan") else ():
             self.fields[name].disabled = True
             self.fields[name].help_text = "It follows the plan."

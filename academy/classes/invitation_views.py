@@ -11,12 +11,13 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_POST
 
+from academy.accounts import redirects
 from academy.audit import bulk
 from academy.audit.models import record
 from academy.classes import matching, member_details, members, names, paging
 from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import Invitation, SchoolClass
-from academy.classes.staff_views import report_closed_work
+from academy.classes.staff_views import review_moves
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
@@ -39,11 +40,11 @@ def links(request: HttpRequest, pk: int) -> HttpResponse:
     else.
     """
     found = require_instructor_of_open_class(request, pk)
-    waiting = matching.waiting(found)
     if chosen := request.POST.get("invitation", ""):
-        asked = waiting.filter(pk=get_object_or_404(waiting, pk=to_non_negative_int(chosen)).pk)
+        asked = matching.select_unproven(found).filter(pk=to_non_negative_int(chosen))
+        get_object_or_404(asked)
         return show_new_links(request, found, asked)
-    return show_new_links(request, found, waiting.filter(token_hash=None))
+    return show_new_links(request, found, matching.waiting(found).filter(token_hash=None))
 
 
 def show_new_links(
@@ -114,6 +115,15 @@ def read_pairs(request: HttpRequest) -> list[tuple[int, int]]:
     ]
 
 
+def read_holder(request: HttpRequest) -> int | None:
+    """The member who held the invitation when the instructor saw the conflict about it."""
+    return to_non_negative_int(request.POST.get("holder", "")) or None
+
+
+def go_back(request: HttpRequest, pk: int) -> HttpResponse:
+    return redirect(redirects.read_next(request) or reverse("classes:people", args=[pk]))
+
+
 @login_required
 @require_POST
 def match(request: HttpRequest, pk: int) -> HttpResponse:
@@ -122,17 +132,18 @@ def match(request: HttpRequest, pk: int) -> HttpResponse:
     pairs = read_pairs(request)
     same = request.POST.get("do") != "no"
     try:
-        with report_closed_work(request, found):
-            done = members.match(found, pairs, same=same)
+        with review_moves(request, found):
+            done = members.match(found, pairs, same=same, holder=read_holder(request))
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("classes:people", pk)
     if done and same:
-        closed = "the invitation is closed" if done == 1 else "their invitations are closed"
-        has = counted(done, "member has", "members have")
-        messages.success(request, f"{has} the name of the roster, and {closed}.")
+        matched = counted(done, "member")
+        messages.success(
+            request, f"Matched {matched} with the roster. Each account keeps its work."
+        )
     elif done:
-        messages.success(request, "You said that these are two people. The invitation stays open.")
+        messages.success(request, "You said that these are two people.")
     if done < len(pairs) or not pairs:
         messages.info(
             request,
@@ -141,7 +152,7 @@ def match(request: HttpRequest, pk: int) -> HttpResponse:
             else "Somebody else decided about the other invitations in the meantime, so they were "
             "not changed.",
         )
-    return redirect("classes:people", pk)
+    return go_back(request, pk)
 
 
 @login_required

@@ -10,8 +10,8 @@ from allauth.socialaccount.models import SocialLogin
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from academy.classes import matching, members, vacancies
-from academy.classes.matching import Guess
+from academy.classes import door, matching, members, vacancies
+from academy.classes.matching import Guess, Guesses
 from academy.classes.models import Invitation, JoinMethod, JoinRequest, SchoolClass
 from academy.site.refusals import Refused
 from labs import clock
@@ -23,13 +23,21 @@ GUESSES_MAX = 3  # shown for one request
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Applicant:
     """`likely` is the guess that letting everybody in confirms. Somebody who `is_returning` has
-    come for the place of a deleted account, and is only let in singly.
+    come for the place of a deleted account.
     """
 
     request: JoinRequest
-    guesses: Sequence[Guess]
+    guesses: Sequence[Guess]  # about lines that nobody else claims
+    disputed: Sequence[Invitation]
     likely: Guess | None
     is_returning: bool
+    has_roster: bool
+
+    @property
+    def is_ordinary(self) -> bool:
+        """Whether "Let in all" covers them."""
+        is_expected = self.likely is not None or not self.has_roster
+        return is_expected and not (self.is_returning or self.request.declined_at)
 
     @property
     def pair(self) -> str:
@@ -41,33 +49,38 @@ def select_own(user: Any) -> QuerySet[JoinRequest]:
     return own.select_related("school_class")
 
 
-def list_applicants(school_class: SchoolClass) -> list[Applicant]:
+def select_declined(user: Any) -> QuerySet[JoinRequest]:
+    own = JoinRequest.with_declined.filter(user=user.pk, is_waiting=False)
+    return own.select_related("school_class")
+
+
+def list_applicants(school_class: SchoolClass, guesses: Guesses) -> list[Applicant]:
     waiting = school_class.join_requests.filter(user__is_active=True)
-    requests = list(waiting.select_related("user", "invitation").prefetch_related("vacancies"))
-    guesses = matching.guess_lines(school_class, requests) if requests else []
-    likely = {guess.enrolment: guess for guess in matching.likely(guesses)}
-    by_request: dict[object, list[Guess]] = {}
-    for guess in sorted(guesses, key=lambda guess: not guess.is_likely):
-        by_request.setdefault(guess.enrolment, []).append(guess)
-    return [
-        Applicant(
+    requests = list(waiting.select_related("user").prefetch_related("vacancies"))
+    has_roster = bool(requests) and door.has_roster(school_class)
+
+    def describe(request: JoinRequest) -> Applicant:
+        own = guesses.by_person.get(request, [])
+        return Applicant(
             request=request,
-            guesses=by_request.get(request, [])[:GUESSES_MAX],
-            likely=likely.get(request),
-            is_returning=bool(request.vacancies.all())
-            or any(guess.is_vacated for guess in by_request.get(request, [])),
+            guesses=[one for one in own if one.invitation not in guesses.conflicts][:GUESSES_MAX],
+            disputed=[one.invitation for one in own if one.invitation in guesses.conflicts],
+            likely=guesses.find_likely(request),
+            is_returning=bool(request.vacancies.all()) or any(one.is_vacated for one in own),
+            has_roster=has_roster,
         )
-        for request in requests
-    ]
+
+    return list(map(describe, requests))
 
 
 @transaction.atomic
-def let_in(school_class: SchoolClass, pairs: Mapping[int, int]) -> int:
+def let_in(school_class: SchoolClass, pairs: Mapping[int, int], holder: int | None = None) -> int:
     """An instructor approves these requests, each as the person of an invitation or of none (0).
-    Returns how many were still waiting. Raises Refused.
+    The invitation must be free, or be that of the `holder` whom the instructor has seen. Returns
+    how many were still waiting. Raises Refused.
     """
     held = members.lock_open(school_class.pk)
-    lines = matching.waiting(held).in_bulk(pairs.values())
+    lines = matching.select_unproven(held).filter(used_by=holder).in_bulk(pairs.values())
     requests = list(held.join_requests.filter(pk__in=pairs).select_related("user"))
     for request in requests:
         vacancies.give(request.vacancies.all(), request.user)
@@ -75,15 +88,29 @@ def let_in(school_class: SchoolClass, pairs: Mapping[int, int]) -> int:
     return len(requests)
 
 
+@transaction.atomic
+def decline(school_class: SchoolClass, request_id: int) -> None:
+    for request in members.lock(school_class.pk).join_requests.filter(pk=request_id):
+        request.is_waiting, request.declined_at = False, clock.now()
+        request.save()
+
+
+def withdraw(user: Any, school_class_id: int) -> None:
+    """A request that was declined before stays, or withdrawing would make the class forget that."""
+    own = select_own(user).filter(school_class=school_class_id)
+    own.filter(declined_at=None).delete()
+    own.update(is_waiting=False)
+
+
 def enrol_applicant(
     held: SchoolClass, request: JoinRequest, line: Invitation | None = None
 ) -> None:
     enrolment, _ = members.enrol(held, request.user, JoinMethod(request.how))
-    held.join_requests.filter(user=request.user).delete()
+    door.select_request(held, request.user).delete()
     if request.how != JoinMethod.PLATFORM:  # the other ways show `classes/sees.html`
         members.note_progress_notice(enrolment)
-    if line is not None and matching.waiting(held).filter(pk=line.pk).exists():
-        matching.confirm(line, enrolment)
+    for unchanged in held.invitations.filter(pk=line.pk, used_at=line.used_at) if line else ():
+        matching.confirm(unchanged, enrolment)
     if request.invitation_id:
         for linked in held.invitations.filter(pk=request.invitation_id, is_guessed=True):
             matching.accept_proof(linked, enrolment)
@@ -91,8 +118,8 @@ def enrol_applicant(
 
 def select_ordinary(school_class: SchoolClass) -> QuerySet[JoinRequest]:
     """The requests that need no approval of their own."""
-    ordinary = school_class.join_requests.filter(vacancies=None, user__is_active=True)
-    return ordinary.select_related("user")
+    ordinary = school_class.join_requests.filter(vacancies=None, declined_at=None)
+    return ordinary.filter(user__is_active=True).select_related("user")
 
 
 @transaction.atomic

@@ -6,17 +6,19 @@ because anybody can type another person's user name or address. Instructors conf
 them out; until then the line keeps its details and stays open for its person. They also have to
 confirm the line of a deleted account (`vacancies`), whoever comes for it.
 
-A confirmed guess can still be wrong, so such a line goes on accepting proof. A member who brings it
-*claims* the line, and an instructor decides, because the two accounts may also be one person's.
+A confirmed guess can still be wrong, so it serves only the staff: the member gets the line's dates
+and time, but cannot read it (`Membership.guessed_line`). Such a line also goes on accepting proof
+and other guesses. Two claims are a *conflict*, which an instructor decides, because the two
+accounts may also be one person's.
 
 The caller holds the class's row wherever a line is closed or opened: one person takes it, once.
 """
 
 import re
 import unicodedata
-from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from functools import cached_property
 from typing import Any
 
 from django.db.models import F, Q, QuerySet
@@ -29,6 +31,7 @@ from academy.classes.models import Invitation, JoinRequest, Membership, Role, Sc
 from academy.classes.vacancies import Vacancies
 
 LETTERS_MIN = 4  # of a name that is compared: shorter ones are alike by accident
+BY_PROOF = "has this place's link, school login or student number"
 BY_LINK, BY_USERNAME = "used the invitation's link", "has the same user name"
 BY_ADDRESS, BY_NAME = "gave the same address", "has a similar name"
 Person = Membership | JoinRequest
@@ -37,15 +40,63 @@ UNPROVEN = Q(used_at=None) | Q(is_guessed=True)  # of lines
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guess:
-    """`why` says what is alike. A guess `is_likely` if nobody else has that in common with the
-    line, and `is_vacated` if the line belonged to a deleted account.
-    """
+    """`why` says what is alike. A guess `is_vacated` if the line belonged to a deleted account."""
 
     invitation: Invitation
-    enrolment: Person
+    person: Person
     why: str
-    is_likely: bool
     is_vacated: bool
+
+    @property
+    def is_contradicted(self) -> bool:
+        """Whether the account has another address than the roster."""
+        listed, own = self.invitation.email.lower(), self.person.user.email.lower()
+        return bool(listed and own and listed != own)
+
+    @property
+    def is_of_member(self) -> bool:
+        return isinstance(self.person, Membership)
+
+    @property
+    def pair(self) -> str:
+        """Names it in the form that matches a member, or in the one that lets an applicant in."""
+        ids = (self.invitation.pk, self.person.pk)
+        return "{}:{}".format(*(ids if self.is_of_member else reversed(ids)))
+
+
+class Guesses:
+    """Who may be the person of each unproven line, sorted by the roster's last names."""
+
+    def __init__(self, found: Iterable[Guess]) -> None:
+        self.by_line: dict[Invitation, list[Guess]] = {}
+        self.by_person: dict[Person, list[Guess]] = {}
+        for guess in found:
+            self.by_line.setdefault(guess.invitation, []).append(guess)
+            self.by_person.setdefault(guess.person, []).append(guess)
+
+    @cached_property
+    def conflicts(self) -> dict[Invitation, list[Guess]]:
+        """The lines that several people claim. The one who holds a line is not among its claims."""
+        return {
+            line: claims
+            for line, claims in self.by_line.items()
+            if line.is_guessed or line.claimed_by_id or len(claims) > 1
+        }
+
+    @property
+    def undisputed(self) -> list[Guess]:
+        """Those about members whose line nobody else claims."""
+        sole = (claims[0] for line, claims in self.by_line.items() if line not in self.conflicts)
+        return [guess for guess in sole if guess.is_of_member]
+
+    def find_likely(self, person: Person) -> Guess | None:
+        """The guess that may be confirmed together with others, without a look at it."""
+        match self.by_person.get(person, []):
+            case [guess] if not (
+                guess.invitation in self.conflicts or guess.is_vacated or guess.is_contradicted
+            ):
+                return guess
+        return None
 
 
 def waiting(school_class: SchoolClass) -> QuerySet[Invitation]:
@@ -53,13 +104,14 @@ def waiting(school_class: SchoolClass) -> QuerySet[Invitation]:
     return school_class.invitations.filter(used_at=None)
 
 
+def select_unproven(school_class: SchoolClass) -> QuerySet[Invitation]:
+    """The open lines, and those that a guess has given to somebody."""
+    return school_class.invitations.filter(UNPROVEN)
+
+
 def select_accommodated(school_class: SchoolClass) -> QuerySet[Invitation]:
     """The open lines with an accommodation, which applies to nobody yet."""
-    return waiting(school_class).exclude(time_factor=None, extra_attempts=0)
-
-
-def select_claimed(school_class: SchoolClass) -> QuerySet[Invitation]:
-    return school_class.invitations.filter(claimed_by__agreed_at__isnull=False)
+    return waiting(school_class).exclude(time_factor=None, extra_attempts=0, extra_days=0)
 
 
 def select_named_lines(user: Any) -> QuerySet[Invitation]:
@@ -118,6 +170,7 @@ def close(found: Invitation, enrolment: Membership, *, is_guess: bool = False) -
     name in the class gets the roster's, and likewise each other detail and the accommodation.
     """
     found.used_by, found.used_at, found.is_guessed = enrolment, timezone.now(), is_guess
+    vars(enrolment).pop("guessed_line", None)
     if not is_guess:
         found.token_hash = found.token_expires_at = found.claimed_by = None
     found.save()
@@ -130,9 +183,19 @@ def close(found: Invitation, enrolment: Membership, *, is_guess: bool = False) -
 
 
 def confirm(found: Invitation, enrolment: Membership) -> None:
-    """An instructor says that the line is this member's."""
+    """An instructor says that the line is this member's, and not that of whoever holds it."""
+    if found.used_by and found.used_by != enrolment:
+        reopen(found, found.used_by)
     vacancies.give(Vacancies(found.school_class).find_for_line(found), enrolment.user)
     close(found, enrolment, is_guess=found.claimed_by_id != enrolment.pk)
+
+
+def rule_out(found: Invitation, enrolment: Membership) -> None:
+    """An instructor says that the line is not this member's, whatever they have shown."""
+    if found.claimed_by_id == enrolment.pk:
+        found.claimed_by = None
+        found.save()
+    found.ruled_out.add(enrolment)
 
 
 def reopen(found: Invitation, enrolment: Membership) -> None:
@@ -170,29 +233,27 @@ def list_unconfirmed_usernames(school_class: SchoolClass) -> set[str]:
     return set(members.filter(login__in=undecided).values_list("login", flat=True))
 
 
-def guesses(school_class: SchoolClass) -> list[Guess]:
-    """The guesses about members. A join request for the same line makes a guess less likely."""
-    found = guess_lines(school_class, school_class.join_requests.select_related("user"))
-    sure = set(likely(found))
-    return [
-        replace(guess, is_likely=guess in sure)
-        for guess in found
-        if isinstance(guess.enrolment, Membership)
-    ]
-
-
-def guess_lines(school_class: SchoolClass, requests: Iterable[JoinRequest]) -> list[Guess]:
-    """Guesses a line for the members and these requests, sorted by the roster's last names."""
-    open_lines = names.by_last_name(waiting(school_class).prefetch_related("ruled_out"))
-    if not open_lines:
-        return []
+def guess_lines(school_class: SchoolClass, lines: QuerySet[Invitation] | None = None) -> Guesses:
+    """Guesses which members and applicants belong to these lines, or else to all unproven ones."""
+    lines = select_unproven(school_class) if lines is None else lines
+    lines = lines.select_related("used_by__user", "claimed_by__user").prefetch_related("ruled_out")
+    if not (ordered := names.by_last_name(lines)):
+        return Guesses(())
+    applicants = school_class.join_requests.filter(user__is_active=True).select_related("user")
     by_key: dict[tuple[str, object], list[Person]] = {}
-    people: list[Person] = [*unknown(school_class), *requests]
+    people: list[Person] = [*unknown(school_class), *applicants]
     for person in people:
         for key in list_keys(person):
             by_key.setdefault(key, []).append(person)
     places = Vacancies(school_class)
-    return [guess for line in open_lines for guess in guesses_of(line, by_key, places)]
+    found = [guess for line in ordered for guess in guess_people(line, by_key, places)]
+    best = {guess.person: rank_guess(guess) for guess in sorted(found, key=rank_guess)}
+    return Guesses(guess for guess in found if rank_guess(guess) == best[guess.person])
+
+
+def rank_guess(guess: Guess) -> int:
+    """Namesakes are common, so a name counts only for somebody who has nothing better."""
+    return 2 if guess.why != BY_NAME else int(not guess.invitation.is_guessed)
 
 
 def list_keys(person: Person) -> Iterator[tuple[str, object]]:
@@ -207,45 +268,24 @@ def list_keys(person: Person) -> Iterator[tuple[str, object]]:
         yield BY_NAME, spelling
 
 
-def guesses_of(
+def guess_people(
     line: Invitation, by_key: dict[tuple[str, object], list[Person]], places: Vacancies
 ) -> Iterator[Guess]:
     told: set[Person] = set(line.ruled_out.all())
-    is_vacated = bool(places.find_for_line(line))
+    is_vacated, prover = bool(places.find_for_line(line)), line.claimed_by
+    if prover and prover.agreed_at:
+        told.add(prover)
+        yield Guess(invitation=line, person=prover, why=BY_PROOF, is_vacated=False)
     for why, value in (
         (BY_LINK, line.pk),
         (BY_USERNAME, line.username.lower()),
         (BY_ADDRESS, line.email.lower()),
         *((BY_NAME, key) for key in spellings(line.name, line.username, local_part(line.email))),
     ):
-        same = by_key.get((why, value), []) if value else []
-        is_shared = why == BY_ADDRESS and len(same) > 1
-        for person in same:
+        for person in by_key.get((why, value), []) if value else []:
             if person not in told:
                 told.add(person)
-                yield Guess(
-                    invitation=line,
-                    enrolment=person,
-                    why=f"{why}, as {len(same)} people did" if is_shared else why,
-                    is_likely=why != BY_NAME and len(same) == 1,
-                    is_vacated=is_vacated,
-                )
-
-
-def likely(found: Iterable[Guess]) -> Sequence[Guess]:
-    """Those that can be confirmed together: each member and each line stands in one of them
-    only.
-    """
-    rows = [one for one in found if one.is_likely]
-    lines, enrolments = (
-        Counter(one.invitation.pk for one in rows),
-        Counter(one.enrolment for one in rows),
-    )
-    return [
-        one
-        for one in rows
-        if lines[one.invitation.pk] == enrolments[one.enrolment] == 1 and not one.is_vacated
-    ]
+                yield Guess(invitation=line, person=person, why=why, is_vacated=is_vacated)
 
 
 def local_part(email: str) -> str:

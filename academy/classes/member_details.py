@@ -8,7 +8,7 @@ from typing import Any
 from academy.audit import bulk
 from academy.classes import signals
 from academy.classes.admission import hold_attempts
-from academy.classes.models import Membership, RosterDetails, SchoolClass
+from academy.classes.models import Invitation, Membership, RosterDetails, SchoolClass
 
 # The fields that a roster fills, in enrolments and in invitations, and what they are called.
 OF_ROSTER = {
@@ -18,11 +18,10 @@ OF_ROSTER = {
     "section": "section",
     "email": "email",
 }
-OF_RULES = {"section", "time_factor", "extra_attempts"}
-ALL = (*OF_ROSTER, "time_factor", "extra_attempts")
+ACCOMMODATION = ("time_factor", "extra_attempts", "extra_days")
+OF_RULES = {"section", *ACCOMMODATION}
+ALL = (*OF_ROSTER, *ACCOMMODATION)
 EXPORTED = ("student_number", "first_name", "last_name", "section")
-# The reason of the override that a student gets if their new section takes a quiz later.
-KEPT_CLOSED = "The quiz had already closed when the student’s section changed."
 # What an enrolment loses with its account. The section stays, because late penalties depend on it.
 ERASED = {
     "listed_as": "",
@@ -32,6 +31,7 @@ ERASED = {
     "email": "",
     "time_factor": None,
     "extra_attempts": 0,
+    "extra_days": 0,
     "progress_notice_at": None,
     "plan_exceptions": None,
 }
@@ -57,6 +57,7 @@ def change(
     section_ids = {new.pk for _, new in moves if new} | {one.section_id for one, _ in moves}
     is_accommodated = any(OF_RULES & (fields.keys() - {"section"}) for _, fields in changes)
     bulk.update_rows(changes)
+    update_guessed_lines(changes)
     if user_ids:
         signals.rules_changed.send(
             sender=Membership,
@@ -65,6 +66,17 @@ def change(
             section_ids=None if is_accommodated else section_ids - {None},
         )
     return len(changes)
+
+
+def update_guessed_lines(changes: Iterable[tuple[Membership, Mapping[str, Any]]]) -> None:
+    """What staff say of a guessed member is meant for the person on the roster, so it must go with
+    the line if the guess was wrong.
+    """
+    by_member: dict[int | None, Mapping[str, Any]] = {
+        enrolment.pk: fields for enrolment, fields in changes
+    }
+    lines = Invitation.objects.filter(used_by__in=list(by_member), is_guessed=True)
+    bulk.update_rows((line, by_member[line.used_by_id]) for line in lines)
 
 
 def fill_in(enrolment: Membership, source: RosterDetails) -> None:

@@ -1,29 +1,28 @@
 """The names of a class's members, which are the class's own: an account keeps the name it has.
 
-`Membership.name` decides what is shown. Who changed a name, and what it was, is read from the audit
+`Membership.name` decides what is shown. Who changed a name is read from the audit
 trail, which keeps it anyway.
 """
 
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from django.contrib.contenttypes.models import ContentType
 
 from academy.audit import bulk
 from academy.audit.models import Entry
+from academy.classes.member_details import update_guessed_lines
 from academy.classes.models import Membership
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
-    """The newest change of a name by somebody else. `before` "": none was listed. `by` "": whoever
-    did it is in the class no more.
+    """The newest change of a name by somebody else. `by` is empty if they have left the class. The
+    earlier name is not told, because it may have been somebody else's.
     """
 
     enrolment: Membership
-    before: str
     by: str
     at: datetime
 
@@ -36,6 +35,7 @@ def change(wanted: Iterable[tuple[Membership, str]]) -> int:
     """
     changed = [(enrolment, name) for enrolment, name in wanted if enrolment.listed_as != name]
     bulk.update_rows((enrolment, {"listed_as": name}) for enrolment, name in changed)
+    update_guessed_lines((enrolment, {"name": name}) for enrolment, name in changed)
     # Not by `save`: the trail tells of the name, not of the notice.
     told = Membership.objects.agreed().filter(pk__in=[enrolment.pk for enrolment, _ in changed])
     told.update(name_is_news=True)
@@ -52,20 +52,14 @@ def last_change(enrolment: Membership) -> Change | None:
         changes__has_key="listed_as",
     )
     entry = log.first()
-    if entry is None or entry.actor_id == enrolment.user_id:
+    if entry is None or entry.actor_id == enrolment.user_id or enrolment.guessed_line:
         return None
     actor = (
         Membership.objects.filter(school_class=enrolment.school_class_id, user=entry.actor_id)
         .select_related("user")
         .first()
     )
-    changes: Any = entry.changes
-    return Change(
-        enrolment=enrolment,
-        before=changes["listed_as"][0],
-        by=actor.name if actor else "",
-        at=entry.timestamp,
-    )
+    return Change(enrolment=enrolment, by=actor.name if actor else "", at=entry.timestamp)
 
 
 def take_news(enrolments: Iterable[Membership]) -> list[Change]:

@@ -9,7 +9,7 @@ from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from academy.classes import codes, door, matching, member_details, member_names, names, signals
 from academy.classes.access import is_somebody, may_open_classes
@@ -99,7 +99,10 @@ def join_by_code(user: Any, typed: str) -> tuple[Membership | JoinRequest, bool]
     check_may_join(found, user, JoinMethod.CODE)
     if not Membership.with_dropped.filter(school_class=found, user=user).exists():
         places = Vacancies(found).find_for_account(user)
-        is_held_up = found.join_requests.filter(user=user).exclude(vacancies=None).exists()
+        asked = door.select_request(found, user)
+        is_held_up = (
+            asked.exclude(vacancies=None).exists() or asked.exclude(declined_at=None).exists()
+        )
         if places or is_held_up or not door.lets_in(found, user):
             return door.ask_for_place(found, user, JoinMethod.CODE, places), False
     return enrol(found, user, JoinMethod.CODE)
@@ -130,7 +133,9 @@ def join_by_link(user: Any, token: str) -> tuple[Membership | JoinRequest, bool]
             "You teach this class, so the link was not used up. It still works for the student it "
             "was made for."
         )
-    if found.is_guessed:  # its holder may have been removed since the link was made
+    assert found.token_expires_at
+    made_at = found.token_expires_at - timedelta(days=INVITATION_DAYS)
+    if held.removals.filter(user=user, created_at__gt=made_at).exists():  # only a new link lets in
         check_may_join(held, user, JoinMethod.CODE)
     if places := Vacancies(held).find_for_account(user, identify_line(found)):
         check_may_join(held, user, JoinMethod.LINK)
@@ -199,7 +204,7 @@ def is_removed(school_class: SchoolClass, user: Any) -> bool:
 
 def _arrived(membership: Membership) -> None:
     membership.school_class.removals.filter(user=membership.user_id).delete()
-    membership.school_class.join_requests.filter(user=membership.user_id).delete()
+    door.select_request(membership.school_class, membership.user_id).delete()
     matching.arrived(membership)
 
 
@@ -230,9 +235,10 @@ def _agree(held: Membership) -> bool:
 
 
 @transaction.atomic
-def leave(membership: Membership, *, removed: bool = False) -> None:
+def leave(membership: Membership, *, removed: bool = False, is_stand_in: bool = False) -> None:
     """Out of the class, by oneself or `removed` by an instructor. Runs and answers stay the
-    member's own. A student stays in the gradebook as dropped, unless removed before doing any work.
+    member's own. A student stays in the gradebook as dropped, unless they are removed before they
+    have a cell or a grant. An account that `is_stand_in` was nobody's, and stays only for its work.
     Raises Refused for the last instructor.
     """
     held = lock(membership.school_class_id)
@@ -242,21 +248,44 @@ def leave(membership: Membership, *, removed: bool = False) -> None:
     check_an_instructor_stays(enrolment)
     if removed and enrolment.agreed_at is not None:
         held.removals.get_or_create(user_id=enrolment.user_id)
-        held.join_requests.filter(user=enrolment.user_id).delete()
-    has_work = any(
-        rows.filter(user=enrolment.user_id).exists()
-        for rows in (held.attempts, held.gradebook_events)
-    )
+        door.select_request(held, enrolment.user_id).delete()
     was_student = enrolment.role == Role.STUDENT and enrolment.agreed_at is not None
-    if not (enrolment.dropped_at or (was_student and (has_work or not removed))):
+    is_kept = was_student and (
+        not removed or has_work(enrolment) or (not is_stand_in and has_record(enrolment))
+    )
+    if not (enrolment.dropped_at or is_kept):
+        for line in held.invitations.filter(used_by=enrolment, is_guessed=True):
+            matching.reopen(line, enrolment)
         enrolment.delete()
         return
-    enrolment.role, enrolment.agreed_at, enrolment.is_asked_back = Role.STUDENT, None, False
     enrolment.dropped_at = enrolment.dropped_at or clock.now()
+    if enrolment.agreed_at:
+        stay = [enrolment.agreed_at.isoformat(), enrolment.dropped_at.isoformat()]
+        enrolment.earlier_stays.append(stay)
+    enrolment.role, enrolment.agreed_at, enrolment.is_asked_back = Role.STUDENT, None, False
     enrolment.progress_notice_at = None
     enrolment.save()
     enrolment.assists.all().delete()
     signals.dropped.send(sender=Membership, membership=enrolment)
+
+
+def has_work(enrolment: Membership) -> bool:
+    school_class = enrolment.school_class
+    logs = (school_class.attempts, school_class.gradebook_events)
+    return any(rows.filter(user=enrolment.user_id).exists() for rows in logs)
+
+
+def has_record(enrolment: Membership) -> bool:
+    """Whether the student has missed work, has left before, or was granted something. What came
+    with a guess goes back to its line.
+    """
+    stay = (enrolment.agreed_at, clock.now())
+    closed = enrolment.school_class.quiz_schedules.filter(
+        Q(closes_at__range=stay) | Q(section_dates__closes_at__range=stay)
+    )
+    is_accommodated = enrolment.accommodation and not enrolment.guessed_line
+    kept = enrolment.earlier_stays or enrolment.plan_exceptions or is_accommodated
+    return bool(kept) or closed.exists()
 
 
 @transaction.atomic
@@ -330,7 +359,7 @@ def archive(school_class: SchoolClass) -> None:
     held.archived_at = held.archived_at or clock.now()
     held.join_code = held.code_expires_at = held.door_open_until = None
     held.save()
-    held.join_requests.all().delete()
+    JoinRequest.with_declined.filter(school_class=held).delete()
 
 
 @transaction.atomic
@@ -377,50 +406,38 @@ def accommodate_invited(invitation: Invitation, fields: Mapping[str, Any]) -> No
 
 
 @transaction.atomic
-def match(school_class: SchoolClass, pairs: Sequence[tuple[int, int]], *, same: bool = True) -> int:
-    """These (invitation, member) are one person, or are not. How many; pairs that are settled
-    otherwise by now are left alone.
+def match(
+    school_class: SchoolClass,
+    pairs: Sequence[tuple[int, int]],
+    *,
+    same: bool = True,
+    holder: int | None = None,
+) -> int:
+    """These (invitation, member) are one person, or are not. The invitations must be free, or be
+    those of the `holder` whom the instructor has seen. Both accounts keep their enrolments and
+    their work. Returns how many pairs had not been settled otherwise by now. Raises Refused.
     """
     held = lock_open(school_class.pk)
-    lines = matching.waiting(held).in_bulk([line for line, _ in pairs])
-    enrolments = matching.unknown(held).in_bulk([member for _, member in pairs])
+    unproven = matching.select_unproven(held).filter(used_by=holder)
+    lines = unproven.in_bulk([line for line, _ in pairs])
+    provers = held.memberships.agreed().filter(pk__in=unproven.values("claimed_by"))
+    enrolments = (matching.unknown(held) | provers).in_bulk([member for _, member in pairs])
     known = [
         (lines.pop(line), enrolments.pop(member))
         for line, member in pairs
         if line in lines and member in enrolments
+        if not (holder and lines[line].ruled_out.filter(pk=member).exists())
     ]
     if not same:
         for found, membership in known:
-            found.ruled_out.add(membership)
+            matching.rule_out(found, membership)
         return len(known)
-    hold_attempts(held, [membership.user_id for _, membership in known])
+    concerned = [one for found, membership in known for one in (found.used_by, membership) if one]
+    hold_attempts(held, [one.user_id for one in concerned])
     member_names.change((membership, found.name) for found, membership in known if found.name)
     for found, membership in known:
         matching.confirm(found, membership)
     return len(known)
-
-
-@transaction.atomic
-def settle_claim(
-    school_class: SchoolClass, line_id: int, claimant_id: int, *, is_upheld: bool
-) -> bool:
-    """Gives a claimed line to its claimant, or leaves it where it is. Both accounts keep their
-    enrolments and their work. False if that claim no longer exists. Raises Refused.
-    """
-    held = lock_open(school_class.pk)
-    line = matching.select_claimed(held).filter(pk=line_id, claimed_by=claimant_id).first()
-    if line is None or (claimant := line.claimed_by) is None:
-        return False
-    if not is_upheld:
-        line.claimed_by = None
-        line.save()
-        line.ruled_out.add(claimant)
-        return True
-    hold_attempts(held, [one.user_id for one in (line.used_by, claimant) if one])
-    if line.used_by:
-        matching.reopen(line, line.used_by)
-    matching.confirm(line, claimant)
-    return True
 
 
 @transaction.atomic
@@ -437,11 +454,11 @@ def unmatch(membership: Membership) -> int:
 def make_links(
     school_class: SchoolClass, chosen: QuerySet[Invitation]
 ) -> Sequence[tuple[Invitation, str]]:
-    """A token for each of these that is still open, in place of any it had. Only hashes are
+    """A token for each of these that is still unproven, in place of any it had. Only hashes are
     kept.
     """
     lock(school_class.pk)
-    open_ones = chosen.filter(used_at=None).select_related("section")
+    open_ones = chosen.filter(matching.UNPROVEN).select_related("section")
     found = [(one, codes.new_token()) for one in names.by_last_name(open_ones)]
     ends = clock.now() + timedelta(days=INVITATION_DAYS)
     for one, token in found:

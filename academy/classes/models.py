@@ -14,10 +14,13 @@ from django.utils.functional import cached_property
 
 from academy.classes import names
 from academy.classes.time_zones import check_name
+from academy.formats.plurals import counted
+from academy.tables.notes import listed
 from labs import clock
 
 TIME_FACTOR_MAX = Decimal(5)
 EXTRA_ATTEMPTS_MAX = 10
+EXTRA_DAYS_MAX = 60
 
 
 class SchoolClass(models.Model):
@@ -42,6 +45,9 @@ class SchoolClass(models.Model):
     shows_progress = models.BooleanField(default=True, db_default=False, editable=False)
     # Its students are simulated, and nothing in it affects anybody else (`academy.sample_class`).
     is_sample = models.BooleanField(default=False, db_default=False, editable=False)
+    assistants_grant_dates = models.BooleanField(
+        "Assistants may grant later dates for homework", default=True, db_default=True
+    )
 
     class Meta:
         verbose_name = "class"
@@ -130,7 +136,7 @@ class RosterDetails(models.Model):
     first_name = models.CharField(max_length=150, blank=True, default="", db_default="")
     last_name = models.CharField(max_length=150, blank=True, default="", db_default="")
     section = models.ForeignKey(Section, null=True, blank=True, on_delete=models.SET_NULL)
-    # The student's accommodation, which holds for every quiz of the class.
+    # The student's accommodation, which holds for every exam or for all homework of the class.
     time_factor = models.DecimalField(
         max_digits=3,
         decimal_places=2,
@@ -140,6 +146,9 @@ class RosterDetails(models.Model):
     )
     extra_attempts = models.PositiveSmallIntegerField(
         default=0, db_default=0, validators=[MaxValueValidator(EXTRA_ATTEMPTS_MAX)]
+    )
+    extra_days = models.PositiveSmallIntegerField(
+        default=0, db_default=0, validators=[MaxValueValidator(EXTRA_DAYS_MAX)]
     )
 
     class Meta:
@@ -152,6 +161,17 @@ class RosterDetails(models.Model):
     @property
     def section_name(self) -> str:
         return self.section.name if self.section else ""
+
+    @property
+    def accommodation(self) -> str:
+        """In words, such as "1.5 times the time and 1 extra attempt". Empty if there is none."""
+        factor, attempts, days = self.time_factor, self.extra_attempts, self.extra_days
+        parts = (
+            f"{factor.normalize():f} times the time" if factor else "",
+            counted(attempts, "extra attempt") if attempts else "",
+            f"{counted(days, 'extra day')} for homework" if days else "",
+        )
+        return listed([part for part in parts if part])
 
 
 class Role(models.TextChoices):
@@ -186,6 +206,12 @@ class PresentEnrolments(models.Manager["Membership"]):
         return super().get_queryset().filter(Q(dropped_at=None) | Q(is_asked_back=True))
 
 
+def parse_stays(stays: list[list[str]]) -> list[tuple[datetime, datetime]]:
+    return [
+        (datetime.fromisoformat(joined), datetime.fromisoformat(left)) for joined, left in stays
+    ]
+
+
 class Membership(RosterDetails):
     school_class = models.ForeignKey(
         SchoolClass, on_delete=models.CASCADE, related_name="memberships"
@@ -212,6 +238,10 @@ class Membership(RosterDetails):
     # again, and only `with_dropped` finds the enrolment unless the class asks them back.
     dropped_at = models.DateTimeField(null=True, blank=True, editable=False)
     is_asked_back = models.BooleanField(default=False, editable=False)
+    # When the student joined and left, as a pair of ISO times for each stay that has ended.
+    earlier_stays = models.JSONField(
+        default=list, db_default=models.Value([], models.JSONField()), blank=True, editable=False
+    )
     # When the student was told that the staff see their progress. Until then, the staff see none.
     progress_notice_at = models.DateTimeField(null=True, blank=True, editable=False)
     # By the key of an ungraded item of the plan, the student's own due date, or None if it is
@@ -254,6 +284,22 @@ class Membership(RosterDetails):
     @property
     def contact_email(self) -> str:
         return self.email or self.user.email
+
+    @property
+    def stays(self) -> list[tuple[datetime, datetime]]:
+        return parse_stays(self.earlier_stays)
+
+    @cached_property
+    def guessed_line(self) -> Invitation | None:
+        """The line of the roster that the member holds without proof. While there is one, their
+        name, details and accommodation are for the staff alone.
+        """
+        return Invitation.objects.filter(used_by=self, is_guessed=True).first()
+
+    @property
+    def name_for_member(self) -> str:
+        """The `name` that the member may read."""
+        return self.user.username if self.listed_as and self.guessed_line else self.name
 
 
 class Removal(models.Model):
@@ -309,7 +355,7 @@ class Invitation(RosterDetails):
         Membership, null=True, blank=True, on_delete=models.SET_NULL, related_name="+"
     )
     used_at = models.DateTimeField(null=True, blank=True)
-    # It was bound by a confirmed guess, so its link still works.
+    # It was bound by a confirmed guess, so its link still works and its member may not read it.
     is_guessed = models.BooleanField(default=False, db_default=False, editable=False)
     # Another member has shown the school's proof for it, and no instructor has decided yet.
     claimed_by = models.ForeignKey(
@@ -356,6 +402,11 @@ class Vacancy(models.Model):
         return f"vacancy {self.pk} in {self.school_class}"
 
 
+class WaitingRequests(models.Manager["JoinRequest"]):
+    def get_queryset(self) -> models.QuerySet[JoinRequest]:
+        return super().get_queryset().filter(is_waiting=True)
+
+
 class JoinRequest(models.Model):
     """Somebody who waits to be let in. It gives no right to them or to the class's staff."""
 
@@ -371,6 +422,12 @@ class JoinRequest(models.Model):
     # the places for which they have come; with any, only an instructor lets them in
     vacancies = models.ManyToManyField(Vacancy, blank=True, related_name="+")
     created_at = clock.DateTimeField(auto_now_add=True)
+    # A declined request stays, so that somebody who asks again is only let in singly.
+    declined_at = models.DateTimeField(null=True, blank=True)
+    is_waiting = models.BooleanField(default=True, db_default=True)
+
+    objects = WaitingRequests()
+    with_declined = models.Manager["JoinRequest"]()
 
     class Meta:
         ordering = ["pk"]

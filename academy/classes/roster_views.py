@@ -14,7 +14,7 @@ from academy.classes import matching, member_details, names, roster, roster_impo
 from academy.classes.gates import require_instructor_of_open_class, require_staff
 from academy.classes.invitation_views import show_new_links
 from academy.classes.models import SchoolClass
-from academy.classes.staff_views import report_closed_work
+from academy.classes.staff_views import review_moves
 from academy.site.refusals import Refused
 from academy.tables.downloads import Cell, download
 
@@ -90,7 +90,7 @@ def told(counts: dict[str, int], words: dict[str, str]) -> str:
 
 def apply(request: HttpRequest, found: SchoolClass, read: roster.Roster) -> HttpResponse:
     try:
-        with report_closed_work(request, found):
+        with review_moves(request, found):
             done = roster_import.apply(found, read.rows)
     except Refused as refused:
         messages.error(request, str(refused))

@@ -11,7 +11,7 @@ from academy.classes import matching, names, sections
 from academy.classes.forms import SectionForm, SectionNameForm
 from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import Role, Section
-from academy.classes.staff_views import report_closed_work
+from academy.classes.staff_views import review_moves
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
 from academy.web.parameters import to_non_negative_int
@@ -74,7 +74,7 @@ def section(request: HttpRequest, pk: int, section: int) -> HttpResponse:
 def move(request: HttpRequest, pk: int, section: int) -> HttpResponse:
     held, into = find_section_to_change(request, pk, section), request.POST.get("do") == "in"
     try:
-        with report_closed_work(request, held.school_class):
+        with review_moves(request, held.school_class):
             chosen = list(map(to_non_negative_int, request.POST.getlist("student")))
             moved = sections.move(held, chosen, into=into)
     except Refused as refused:
@@ -90,7 +90,7 @@ def move(request: HttpRequest, pk: int, section: int) -> HttpResponse:
 def delete(request: HttpRequest, pk: int, section: int) -> HttpResponse:
     held = find_section_to_change(request, pk, section)
     try:
-        with report_closed_work(request, held.school_class):
+        with review_moves(request, held.school_class):
             sections.delete(held)
     except Refused as refused:
         messages.error(request, str(refused))

@@ -20,6 +20,8 @@ rules_changed = Signal()
 # are about to change their section. Sent in the same way.
 sections_changing = Signal()
 
+# `school_class`: somebody has begun to wait for a place in it. Sent in the same way.
+place_requested = Signal()
 
 # `school_class` is new, and no copy of another.
 created = Signal()

@@ -2,8 +2,7 @@
 runs.
 """
 
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
 from copy import copy
 from typing import Any
 
@@ -13,7 +12,6 @@ from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.core.paginator import Page, Paginator
 from django.db import transaction
-from django.db.models import Count
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.module_loading import import_string
@@ -32,12 +30,9 @@ from academy.classes.gates import (
     require_staff,
     require_staff_member_of_open_class,
 )
-from academy.classes.member_details import KEPT_CLOSED
 from academy.classes.models import Invitation, JoinMethod, Membership, Role, SchoolClass
 from academy.classes.views import in_order
-from academy.formats.plurals import counted
 from academy.site.refusals import Refused
-from labs import clock
 from labs.models import Run
 from labs.pages.runs import titles
 
@@ -49,26 +44,14 @@ def first_error(form: Any) -> str:
     return " ".join(error for errors in form.errors.values() for error in errors)
 
 
-def review_grades(request: HttpRequest, school_class: SchoolClass, **options: str) -> Any:
+def review_grades(request: HttpRequest, school_class: SchoolClass, **options: Any) -> Any:
     """The gradebook's `grade_changes.review`, which this layer cannot import."""
     return import_string(site_settings.CLASSES_REPORT_GRADES)(request, school_class, **options)
 
 
-@contextmanager
-def report_closed_work(request: HttpRequest, school_class: SchoolClass) -> Iterator[None]:
-    """Around a change of sections. Names the grades it changed and the quizzes it left closed."""
-    since = clock.now()
-    with review_grades(request, school_class):
-        yield
-    kept = school_class.quiz_schedules.filter(
-        overrides__reason=KEPT_CLOSED, overrides__created_at__gte=since
-    )
-    for schedule in kept.annotate(count=Count("overrides")).select_related("quiz"):
-        messages.warning(
-            request,
-            f"“{schedule.quiz}” had already closed for {counted(schedule.count, 'student')}, and "
-            "stays closed. To reopen it, change their dates under “For one student”.",
-        )
+def review_moves(request: HttpRequest, school_class: SchoolClass) -> Any:
+    """Wraps whatever can change students' sections, and shows its effect before it is kept."""
+    return review_grades(request, school_class, moves_students=True)
 
 
 @login_required
@@ -139,11 +122,13 @@ def people(request: HttpRequest, pk: int) -> HttpResponse:
     }
     if may.manage:
         page |= {"code": spelled(found.join_code) if found.join_code else "", "roles": Role.choices}
-        guesses = [] if found.archived else matching.guesses(found)
+        guesses = matching.Guesses(()) if found.archived else matching.guess_lines(found)
         known = {one.used_by_id: one for one in found.invitations.exclude(used_by=None)}
-        shown, more = guesses[:GUESSES_MAX], len(guesses[GUESSES_MAX:])
-        likely = [one for one in matching.likely(guesses) if one in shown]
-        page |= {"guesses": shown, "more": more, "likely": likely, "known": known}
+        for enrolment in page["enrolments"]:
+            enrolment.line = known.get(enrolment.pk)
+        shown, more = guesses.undisputed[:GUESSES_MAX], len(guesses.undisputed[GUESSES_MAX:])
+        likely = [one for one in shown if guesses.find_likely(one.person)]
+        page |= {"guesses": guesses, "undisputed": shown, "more": more, "likely": likely}
         page["deleted"] = [] if found.archived else found.vacancies.filter(is_news=True)
     return render(request, "classes/people.html", page)
 
@@ -278,7 +263,7 @@ def details(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
     form = DetailsForm(held, request.POST or None)
     if form.is_valid():
         try:
-            with report_closed_work(request, found):
+            with review_moves(request, found):
                 members.set_details(held, form.cleaned_data)
         except Refused as refused:
             form.add_error(None, str(refused))

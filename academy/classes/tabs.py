@@ -48,7 +48,7 @@ STAFF_TABS = {
     "People": [
         Page("Members", "classes:people", ("people", "members", "roster", "invitations")),
         Page("Sections", "classes:sections", ("sections",), "change"),
-        Page("Accommodations", "planning:accommodations", ("accommodations",), "change"),
+        Page("Exceptions", "grants:list", ("exceptions",), "change"),
         ANNOUNCEMENTS,
         Page("Inbox", "help_requests:inbox", ("inbox",)),
     ],

@@ -44,11 +44,6 @@ urlpatterns = [
     path("<int:pk>/invitations/match/", invitation_views.match, name="match"),
     path("<int:pk>/invitations/<int:invitation>/", invitation_views.who, name="who"),
     path(
-        "<int:pk>/invitations/<int:invitation>/claims/<int:claimant>/",
-        door_views.settle_claim,
-        name="settle_claim",
-    ),
-    path(
         "<int:pk>/invitations/<int:invitation>/withdraw/",
         invitation_views.withdraw,
         name="withdraw",

@@ -34,11 +34,12 @@ CLASSES_PER_PAGE = 50
 def class_list(request: HttpRequest) -> HttpResponse:
     """The asker's classes, archived ones last. An administrator also finds all the others."""
     user: Any = request.user  # logged in
-    held = Membership.objects.filter(user=user).select_related("school_class", "user")
+    held = Membership.with_dropped.filter(user=user).select_related("school_class", "user")
     asked = [
         enrolment
         for enrolment in held
         if enrolment.agreed_at is None and not enrolment.school_class.archived
+        if enrolment.is_asked_back or not enrolment.dropped_at
     ]
     enrolments = [enrolment for enrolment in held if enrolment.agreed_at is not None]
     rows = sorted(
@@ -52,6 +53,8 @@ def class_list(request: HttpRequest) -> HttpResponse:
     page = {
         "rows": rows,
         "asked": asked,
+        "former": [enrolment for enrolment in held if enrolment.dropped_at],
+        "declined": join_requests.select_declined(user),
         "is_waiting": not rows and join_requests.select_own(user).exists(),
         "may_open": may_open_classes(user),
         "renamed": member_names.take_news(enrolments),
@@ -90,7 +93,7 @@ def school_class(request: HttpRequest, pk: int) -> HttpResponse:
         return render(request, "classes/student_overview.html", page | {"staff": in_order(staff)})
     if may.manage and not found.archived:
         page |= {
-            "matches": len(matching.guesses(found)),
+            "guesses": matching.guess_lines(found),
             "steps": None if found.is_sample else find_next_steps(found),
             "code": spelled(found.join_code) if found.join_code else "",
         }
@@ -187,7 +190,8 @@ def welcome(request: HttpRequest, enrolment: Membership | JoinRequest, is_in: bo
     """`is_in`: whether they are in by what they did just now."""
     if isinstance(enrolment, JoinRequest):
         return redirect("classes:classes")  # which says what they are waiting for
-    known = f" Its staff see you as {enrolment.name}." if enrolment.role == Role.STUDENT else ""
+    is_told = enrolment.role == Role.STUDENT and not enrolment.guessed_line
+    known = f" Its staff see you as {enrolment.name}." if is_told else ""
     if is_in:
         members.note_progress_notice(enrolment)  # every way here has `classes/sees.html`
         messages.success(request, f"You are in {enrolment.school_class}.{known}")
@@ -231,6 +235,6 @@ def leave(request: HttpRequest, pk: int) -> HttpResponse:
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("classes:class", pk)
-    kept = "Its gradebook keeps your name and your marks."
+    kept = "Its gradebook keeps your name and your marks, which you can still read here."
     messages.success(request, f"You left {found}. Its staff no longer see your runs. {kept}")
     return redirect("classes:classes")

@@ -5,7 +5,8 @@ and are never stored. An undecided cell waits for a person. It has no number, so
 total, student, file or LMS, and it makes the final grade an Incomplete.
 
 A number from before these states existed stays (`KeptGrades`). Its cell gets only the cause, so
-that the instructor is asked about it.
+that the instructor is asked about it. So does a grade that was earned while a further attempt waits
+for its mark, except in the final grade.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -36,6 +37,7 @@ class Cause(StrEnum):
     UNMARKED_RETRY = auto()  # beside the mark of an earlier attempt
     OUTDATED_PAPER = auto()  # its total is from before a correction
     JOINED_LATE = auto()
+    AWAY = auto()  # between leaving and returning
     UNMARKED_PAPER = auto()
     NO_MARK = auto()  # in a column by hand
     IN_PROGRESS = auto()  # at finalising
@@ -43,6 +45,7 @@ class Cause(StrEnum):
     RETRY_IN_PROGRESS = auto()  # at finalising, in a cell that has a grade or an exemption
 
 
+RETRIES = (Cause.UNMARKED_RETRY, Cause.RETRY_IN_PROGRESS)
 Finding = tuple[Place, Cause, datetime | None]  # with the time since which it has been so
 
 
@@ -64,7 +67,7 @@ class CellStates:
         rows = Column.with_final.filter(school_class=school_class, removed_at=None)
         columns = list(rows.select_related("schedule", "category", "school_class__kept_grades"))
         is_final = any(column.is_final and not column.hidden_from_students for column in columns)
-        self.is_finalising = is_finalising or is_final
+        self.is_finalising, self.keeps_earned = is_finalising or is_final, not is_finalising
         self.columns = [
             column for column in columns if not column.is_final and column_id in (None, column.pk)
         ]
@@ -91,7 +94,8 @@ class CellStates:
             cell = cells.get(place, EMPTY)
             if cell.cause:
                 continue
-            if self.is_settled or (not cell.is_empty and self.is_kept(since)):
+            is_earned = self.keeps_earned and cause in RETRIES
+            if self.is_settled or is_earned or (not cell.is_empty and self.is_kept(since)):
                 cells[place] = replace(cell, cause=cause)
             elif self.stays[place[0]].left_at:  # nobody is asked about them
                 cells[place] = EMPTY
@@ -157,9 +161,9 @@ class CellStates:
         yield from self.find_unmarked_attempts()
         yield from self.find_outdated_papers()
         papers = set(self.find_unmarked_papers())
-        for place, joined_at in self.find_late_starts():
-            if not (place in papers and self.is_kept(joined_at)):  # that zero was never shown
-                yield place, Cause.JOINED_LATE, joined_at
+        for place, cause, arrival in self.find_absences():
+            if not (place in papers and self.is_kept(arrival)):  # that zero was never shown
+                yield place, cause, arrival
         yield from ((place, Cause.UNMARKED_PAPER, None) for place in papers)
         yield from self.find_empty_cells([column for column in self.columns if column.counts])
         if self.is_finalising:
@@ -199,10 +203,11 @@ class CellStates:
                 if cell.points is not None and cell.state not in BY_HAND:
                     yield (user, column.pk), Cause.OUTDATED_PAPER, cell.logged_at
 
-    def find_late_starts(self) -> Iterator[tuple[Place, datetime]]:
+    def find_absences(self) -> Iterator[Finding]:
         for place, closed_at in self.closings.items() if self.counts_missing else ():
-            if (stay := self.stays[place[0]]).began_after(closed_at):
-                yield place, stay.joined_at
+            stay = self.stays[place[0]]
+            if arrival := stay.find_arrival(closed_at):
+                yield place, Cause.JOINED_LATE if arrival == stay.joined_at else Cause.AWAY, arrival
 
     def find_unmarked_papers(self) -> Iterator[Place]:
         """Nobody marks the papers of an archived class, so those are missing."""

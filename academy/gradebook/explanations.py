@@ -34,6 +34,7 @@ from academy.quizzes.marking.marks import Graded, Score
 from academy.quizzes.models import Attempt, GradeEvent, Mode, PolicyOverride
 from academy.quizzes.models import State as AttemptState
 from academy.quizzes.models.schedules import Aggregate
+from academy.quizzes.schedules import late_penalty
 from academy.quizzes.schedules.policy import Policy
 
 # Of an override: the field, and what it is called.
@@ -251,7 +252,7 @@ def explain_curve(score: Score, rules: Policy) -> list[str]:
 def explain_lateness(attempt: Attempt, score: Score, rules: Policy) -> list[str]:
     """Explains how much of a late attempt counts."""
     at, due_at = attempt.counts_as_of, rules.find_due_at(attempt)
-    if due_at is None or at is None or at <= due_at:
+    if due_at is None or at is None or not late_penalty.is_late(at, due_at):
         return []
     hours = (Decimal((at - due_at).total_seconds()) / 3600).quantize(Decimal("0.01"))
     delay = f"It came {format_precise(hours)} h after it was due"

@@ -87,7 +87,7 @@ GRADES = [
         lambda grades: map(make_heading, grades.columns),
         is_input=True,
     ),
-    Block("total %", lambda row: [to_share(row.total)]),
+    Block("total %", lambda row: [to_share(row.settled_total)]),
     Block(
         ": state",
         lambda row: map(describe_state, row.points, row.signs),
@@ -97,10 +97,14 @@ GRADES = [
     EMAIL,
     Block(
         ": category %",
-        lambda row: map(to_share, row.categories),
+        lambda row: map(to_share, row.settled_categories),
         lambda grades: [category for category, _ in grades.categories],
     ),
-    Block("letter grade", lambda row: [row.letter], is_wanted=lambda grades: grades.scale),
+    Block(
+        "letter grade",
+        lambda row: ["" if row.unsettled else row.letter],
+        is_wanted=lambda grades: grades.scale,
+    ),
     *FINAL,
     Block(
         "enrolment: state",

@@ -18,7 +18,7 @@ If workers write the marks later, `predictions` supplies the changes to show.
 import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from django.contrib import messages
@@ -36,6 +36,7 @@ from academy.gradebook import grid, missing_work
 from academy.gradebook.cell_values import EMPTY, Cell
 from academy.gradebook.models import Column
 from academy.gradebook.numbers import format_percent, format_points
+from academy.gradebook.section_moves import DatesBySection
 from academy.tables.notes import listed
 from academy.web.local_addresses import keep_local
 
@@ -71,6 +72,7 @@ class StudentChanges(NamedTuple):
 class Changes:
     students: Sequence[StudentChanges]  # only those whose cells or total differ, by last name
     is_of_scheme: bool  # columns, weights, categories, letters or the missing-work rule differ
+    moves: Sequence[str] = ()  # what changes of section do to students' dates
 
     @property
     def cell_count(self) -> int:
@@ -87,16 +89,16 @@ class Changes:
 
     def is_agreed(self, digest: str | None) -> bool:
         """Whether it may be kept. `digest` is that of the changes that were shown, if any were."""
-        if not self.students:
+        if not (self.students or self.moves):
             return True
         if digest is None:
-            return self.cell_count == 1 and not self.is_of_scheme
+            return self.cell_count == 1 and not (self.is_of_scheme or self.moves)
         return digest == self.digest
 
     @property
     def digest(self) -> str:
         shown = [(student.enrolment.pk, student.cells, student.total) for student in self.students]
-        return hashlib.sha256(repr(shown).encode()).hexdigest()
+        return hashlib.sha256(repr([*shown, *self.moves]).encode()).hexdigest()
 
     def describe(self, *, is_anonymous: bool = False) -> str:
         """Says afterwards what happened. Empty if nothing changed."""
@@ -218,16 +220,19 @@ def review(
     user: Any = None,
     *,
     title: str = "Save the change",
+    moves_students: bool = False,
 ) -> Iterator[None]:
     """Wraps an action, after the view has checked who is asking.
 
     `user` is the only student whom it can affect, which spares loading the class. `title` names the
-    action in the imperative, for the page's heading and its button.
+    action in the imperative, for the page's heading and its button. With `moves_students`, the
+    page also comes if a change of section changes somebody's dates.
     """
     before = Snapshot(school_class, user)
+    dates = DatesBySection(school_class) if moves_students else None
     with transaction.atomic():
         yield
-        changes = before.find_changes()
+        changes = replace(before.find_changes(), moves=dates.describe_moves() if dates else ())
         require_agreement(request, school_class, changes, title)
     if text := changes.describe():
         messages.info(request, text)

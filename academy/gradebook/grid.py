@@ -20,7 +20,7 @@ from academy.classes.models import Membership, SchoolClass
 from academy.classes.names import by_last_name
 from academy.formats.plurals import counted
 from academy.gradebook import cell_values, final_grades, letters
-from academy.gradebook.cell_states import CellStates, Place
+from academy.gradebook.cell_states import RETRIES, CellStates, Place
 from academy.gradebook.cell_values import EMPTY, MISSING, Cell
 from academy.gradebook.final_grades import FinalGrade
 from academy.gradebook.models import Category, Column, GradebookEvent
@@ -111,8 +111,10 @@ class Row:
     total: Decimal | None  # 0 to 1
     letter: str
     categories: Sequence[Decimal | None]  # 0 to 1, in the order of `list_categories`
+    settled_categories: Sequence[Decimal | None]  # None for those with an `unsettled` column
     dropped: Sequence[bool]  # as one of the lowest scores of its category
     omitted: Sequence[Column] = ()  # undecided, and so not in the total
+    unsettled: Sequence[Column] = ()  # those, and the ones in which a further attempt waits
     other_total: OtherTotal | None = None
     final: FinalGrade | None = None
 
@@ -123,6 +125,11 @@ class Row:
     @property
     def percent(self) -> str:
         return format_percent(self.total)
+
+    @property
+    def settled_total(self) -> Decimal | None:
+        """The total for use outside the site, which is None while a cell could change it."""
+        return None if self.unsettled else self.total
 
     @property
     def caveat(self) -> str:
@@ -242,6 +249,13 @@ def build_row(
     by_column = {column.pk: cell for column, cell in pairs}
     total = compute_total(columns, by_column)
     scores, dropped = {pk: score.fraction for pk, score in total.categories.items()}, total.dropped
+    unsettled = [
+        column
+        for column, cell in pairs
+        if cell.cause and column.counts and not class_cells.is_settled
+        if cell.is_undecided or cell.cause in RETRIES
+    ]
+    categories, doubtful = list_categories(columns), {column.category_id for column in unsettled}
     return Row(
         enrolment=enrolment,
         cells=cells,
@@ -251,9 +265,13 @@ def build_row(
         ],
         total=total.fraction,
         letter=letters.find_letter(scale, total.fraction),
-        categories=[scores.get(category.pk) for category in list_categories(columns)],
+        categories=[scores.get(category.pk) for category in categories],
+        settled_categories=[
+            None if one.pk in doubtful else scores.get(one.pk) for one in categories
+        ],
         dropped=[column.pk in dropped for column in columns],
         omitted=list_omitted(columns, by_column),
+        unsettled=unsettled,
         other_total=compute_other_total(user, columns, class_cells),
         final=final,
     )

@@ -134,7 +134,7 @@ class LmsFile:
                 to_percent(row.points[at], column) if percentages else row.points[at]
                 for at, column in self.columns.items()
             )
-            total = row.final.fraction if row.final else None if row.omitted else row.total
+            total = row.final.fraction if row.final else row.settled_total
             lines.append(
                 [
                     first,

@@ -8,12 +8,12 @@ from typing import Any
 
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
 from academy.classes.gates import require_member_or_admin
-from academy.classes.models import Membership, Role, SchoolClass
+from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import explanations, final_grades, grid, total_explanations
 from academy.gradebook.cell_states import Cause
 from academy.gradebook.cell_values import EMPTY, UNDECIDED, Cell
@@ -51,14 +51,11 @@ def show_marks(request: HttpRequest, pk: int) -> HttpResponse:
     """Shows the student's grades, their weights and the total of those shown. Staff are sent to the
     table.
     """
-    school_class, may = require_member_or_admin(request, pk)
-    if may.role != Role.STUDENT:
+    if (enrolment := find_own_enrolment(request, pk)) is None:
         return redirect("gradebook:grid", pk)
-    enrolment = get_object_or_404(
-        Membership.objects.select_related("user"), school_class=school_class, user=request.user
-    )
+    school_class = enrolment.school_class
     all_columns = grid.list_columns(school_class)
-    columns = [column for column in all_columns if not column.hidden_from_students]
+    columns = select_visible(all_columns, enrolment)
     class_cells, hidden = (
         grid.load_class_cells(school_class, enrolment.user),
         find_unreleased(school_class, columns, enrolment.user),
@@ -81,6 +78,7 @@ def show_marks(request: HttpRequest, pk: int) -> HttpResponse:
     decided = [column for column in released if column not in explained.omitted]
     page = {
         "class": school_class,
+        "left_at": enrolment.dropped_at,
         "marks": [
             (build_mark(column, enrolment, class_cells, cells, hidden), shares.get(column))
             for column in columns
@@ -102,8 +100,24 @@ def is_explained_by(final: FinalGrade, explained: total_explanations.TotalExplan
     return (final.percent, final.letter) == (percent, explained.letter)
 
 
-def list_visible_columns(school_class: SchoolClass) -> list[Column]:
-    return [column for column in grid.list_columns(school_class) if not column.hidden_from_students]
+def find_own_enrolment(request: HttpRequest, pk: int) -> Membership | None:
+    """That of a student or a former one. Returns None for the staff, and raises Http404 for
+    everybody else.
+    """
+    own = Membership.with_dropped.in_gradebook().filter(school_class=pk, user=request.user.pk)
+    enrolment = own.select_related("user", "school_class").first()
+    if enrolment is None:
+        require_member_or_admin(request, pk)
+    return enrolment
+
+
+def select_visible(columns: Sequence[Column], enrolment: Membership) -> list[Column]:
+    """A former student does not learn of later work, unless they were given a grade for it."""
+    shown = [column for column in columns if not column.hidden_from_students]
+    if (left_at := enrolment.dropped_at) is None:
+        return shown
+    logged = {place[1] for place in grid.load_logged_cells(enrolment.school_class, enrolment.user)}
+    return [column for column in shown if column.created_at < left_at or column.pk in logged]
 
 
 def find_unreleased(
@@ -160,14 +174,14 @@ def build_mark(
 @never_cache
 def show_mark(request: HttpRequest, pk: int, column: int) -> HttpResponse:
     """Explains one of the student's grades. A hidden column has no page."""
-    school_class, may = require_member_or_admin(request, pk)
-    columns = list_visible_columns(school_class)
-    record = next((other for other in columns if other.pk == column), None)
-    if may.role != Role.STUDENT or record is None:
-        raise Http404("There is no such column, or it is not shown to you.")
-    enrolment = get_object_or_404(
-        Membership.objects.select_related("user"), school_class=school_class, user=request.user
+    enrolment = find_own_enrolment(request, pk)
+    columns = (
+        select_visible(grid.list_columns(enrolment.school_class), enrolment) if enrolment else []
     )
+    record = next((other for other in columns if other.pk == column), None)
+    if enrolment is None or record is None:
+        raise Http404("There is no such column, or it is not shown to you.")
+    school_class = enrolment.school_class
     hidden = find_unreleased(school_class, columns, enrolment.user)
     class_cells = grid.load_class_cells(school_class, enrolment.user)
     cells = withhold_papers(class_cells.select_user_cells(enrolment.user_id))

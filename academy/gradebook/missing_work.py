@@ -13,7 +13,7 @@ from django.db.models import Q
 from academy.classes import members
 from academy.classes.models import SchoolClass
 from academy.gradebook.models import Column, MissingWorkPolicy
-from academy.gradebook.standings import Stay, encode_keys, match_users, select_stays
+from academy.gradebook.standings import Stay, encode_keys, match_users, read_stay, select_stays
 from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, SectionDates, State
 from academy.quizzes.schedules import placements, policy
 
@@ -37,7 +37,7 @@ def load_stays(school_class: SchoolClass, user_id: int | None = None) -> dict[in
     rows = select_stays(school_class.pk)
     if user_id is not None:
         rows = rows.filter(user=user_id)
-    return {user: Stay(*times) for user, *times in rows}
+    return {user: read_stay(*times) for user, *times in rows}
 
 
 def find_closings(

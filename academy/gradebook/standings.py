@@ -20,10 +20,9 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.db.models import Exists, F, Func, Min, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.functions import Coalesce, Least
 from django.utils.functional import cached_property
 
-from academy.classes.models import Membership, SchoolClass
+from academy.classes.models import Membership, SchoolClass, parse_stays
 from academy.classes.names import by_last_name
 from academy.gradebook import results
 from academy.gradebook.exposures import Exposure, Exposures
@@ -63,6 +62,7 @@ class Status(StrEnum):
     DONE = "done"
     MISSED = "missed"  # it closed for them, and they have no result
     JOINED_LATE = "joined-late"  # it closed before they joined, and does not count against them
+    AWAY = "away"  # likewise, between their leaving and their return
     UNMARKED = "unmarked"  # a paper whose total may be yet to be entered
     EXCUSED = "excused"
     OPTIONAL = "optional"  # only work without a grade
@@ -237,24 +237,41 @@ def list_students(school_class_id: int) -> list[Membership]:
 
 
 def select_stays(school_class: int) -> QuerySet[Any]:
-    """Each student's id and the fields of their `Stay`. Coming back renews `agreed_at`, so an
-    earlier attempt counts as joining too.
-    """
+    """Each student's id and the arguments of `read_stay`."""
     attempts = Attempt.objects.filter(school_class=OuterRef("school_class"), user=OuterRef("user"))
     first_attempt = Subquery(attempts.order_by("started_at").values("started_at")[:1])
-    joined_at = Least(Coalesce("agreed_at", "joined_at"), first_attempt)
     enrolments = Membership.with_dropped.in_gradebook().filter(school_class=school_class)
-    return enrolments.order_by().values_list("user_id", joined_at, "dropped_at")
+    columns = ("agreed_at", "dropped_at", "earlier_stays")
+    return enrolments.order_by().values_list("user_id", first_attempt, *columns)
 
 
 class Stay(NamedTuple):
-    """A student's time in the class."""
+    """A student's time in the class. Each of the `absences` is a leaving and a return."""
 
     joined_at: datetime
     left_at: datetime | None
+    absences: Sequence[tuple[datetime, datetime]] = ()
 
-    def began_after(self, closes_at: datetime | None) -> bool:
-        return closes_at is not None and closes_at < self.joined_at
+    def find_arrival(self, closes_at: datetime | None) -> datetime | None:
+        """When the student joined or came back, if they were not in the class at this closing."""
+        if closes_at is None:
+            return None
+        if closes_at < self.joined_at:
+            return self.joined_at
+        return next((back for left, back in self.absences if left < closes_at < back), None)
+
+
+def read_stay(
+    first_attempt_at: datetime | None,
+    agreed_at: datetime | None,
+    dropped_at: datetime | None,
+    earlier_stays: list[list[str]],
+) -> Stay:
+    """An attempt shows that its student was there, also where no stay is on record."""
+    earlier = parse_stays(earlier_stays)
+    arrivals = [*(joined for joined, _ in earlier), *filter(None, [agreed_at])]
+    absences = list(zip((left for _, left in earlier), arrivals[1:], strict=False))
+    return Stay(min(filter(None, (*arrivals, first_attempt_at, dropped_at))), dropped_at, absences)
 
 
 def load_standing(schedule: QuizSchedule, user: Any) -> Standing:
@@ -420,14 +437,11 @@ class Summary(Sitting):
                 return Status.UNMARKED
         elif self.is_writing or self.rules.goes_on(self.at):
             return Status.OVERDUE
-        return Status.JOINED_LATE if self.is_late_start else Status.MISSED
-
-    @property
-    def is_late_start(self) -> bool:
-        """Whether it closed before the student joined, and nobody has counted it as 0."""
         stay = self.source.stays.get(self.user)
-        is_late = stay is not None and stay.began_after(self.rules.closes_at)
-        return is_late and not self.source.has_zero(self.schedule, self.user)
+        arrival = stay.find_arrival(self.rules.closes_at) if stay else None
+        if not (stay and arrival) or self.source.has_zero(self.schedule, self.user, arrival):
+            return Status.MISSED
+        return Status.JOINED_LATE if arrival == stay.joined_at else Status.AWAY
 
     @property
     def worked_at(self) -> datetime | None:
@@ -469,7 +483,8 @@ class ClassStandings:
 
     @cached_property
     def stays(self) -> dict[int, Stay]:
-        return {user: Stay(*times) for user, *times in _list_stays(self.school_class_id, self.keys)}
+        rows = _list_stays(self.school_class_id, self.keys)
+        return {user: read_stay(*times) for user, *times in rows}
 
     @cached_property
     def logged_zeros(self) -> set[WorkId]:
@@ -514,9 +529,9 @@ class ClassStandings:
             if attempt.state == State.IN_PROGRESS or exposures.may_concern(attempt)
         }
 
-    def has_zero(self, schedule: QuizSchedule, user: int) -> bool:
-        """Whether a late start counts as 0, by an instructor's decision or since an upgrade."""
-        is_kept = self.kept is not None and self.kept.covers(self.stays[user].joined_at)
+    def has_zero(self, schedule: QuizSchedule, user: int, arrival: datetime) -> bool:
+        """Whether work from before this arrival counts as 0, by a decision or since an upgrade."""
+        is_kept = self.kept is not None and self.kept.covers(arrival)
         return is_kept or (schedule.pk, user) in self.logged_zeros
 
     def has_released_marks(self, schedule: QuizSchedule, *, since: datetime) -> bool:

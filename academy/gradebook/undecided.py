@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import bulk, cell_values, grid, paper_marks
-from academy.gradebook.cell_states import Cause
+from academy.gradebook.cell_states import RETRIES, Cause
 from academy.gradebook.cell_values import BY_HAND, MISSING, ZERO, Cell, State
 from academy.gradebook.models import Column, GradebookEvent
 from academy.site.refusals import Refused
@@ -24,7 +24,7 @@ REASONS = {  # by choice, for the cell's log
     "lift": "Your own work counts instead.",
 }
 ZERO_OR_EXEMPT = {"zero": "Count as 0", "exempt": "Exempt"}
-RETRIES = (Cause.UNMARKED_RETRY, Cause.RETRY_IN_PROGRESS)
+ABSENCES = (Cause.JOINED_LATE, Cause.AWAY)
 LISTED_AS_MARKING = (Cause.UNMARKED, Cause.UNMARKED_RETRY, Cause.OUTDATED_PAPER)  # in Needs you
 
 
@@ -56,6 +56,7 @@ QUESTIONS: dict[str, Question] = {
     Cause.JOINED_LATE: Question(
         "The work closed before the student joined.", {"exempt": "Exempt", "zero": "Count as 0"}
     ),
+    Cause.AWAY: Question("The work closed after the student had left, and before they came back."),
     Cause.UNMARKED_PAPER: Question("No total has been entered for the paper.", is_marking=True),
     Cause.NO_MARK: Question("No mark has been entered."),
     Cause.IN_PROGRESS: Question("An attempt is still in progress, and gets its mark when it ends."),
@@ -75,7 +76,7 @@ class Entry(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Group:
-    """The cells of one column that have the same cause, or those of one student who joined late."""
+    """The cells of one column that have the same cause, or those of one student who was absent."""
 
     cause: str
     entries: Sequence[Entry]
@@ -134,14 +135,14 @@ def list_groups(school_class: SchoolClass, *, is_finalising: bool = False) -> li
 
 
 def group_entries(entries: Iterable[Entry]) -> list[Group]:
-    """Late starts are grouped by student if that takes fewer decisions."""
+    """Absences are grouped by student if that takes fewer decisions."""
     entries = list(entries)
-    late = [entry for entry in entries if entry.cell.cause == Cause.JOINED_LATE]
+    late = [entry for entry in entries if entry.cell.cause in ABSENCES]
     is_by_student = len({entry.enrolment for entry in late}) < len({entry.column for entry in late})
     groups: dict[tuple[str, object], list[Entry]] = {}
     for entry in entries:
         cause = entry.cell.cause
-        owner = entry.enrolment if is_by_student and cause == Cause.JOINED_LATE else entry.column
+        owner = entry.enrolment if is_by_student and cause in ABSENCES else entry.column
         groups.setdefault((cause, owner), []).append(entry)
     return [Group(cause=cause, entries=members) for (cause, _), members in groups.items()]
 

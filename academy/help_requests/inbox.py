@@ -10,7 +10,7 @@ from academy.classes.models import Membership, SchoolClass
 from academy.gradebook.open_work import Check, Link
 from academy.gradebook.section_filter import ALL, EVERYBODY, MINE, SectionFilter
 from academy.help_requests.models import HelpRequest
-from academy.quizzes.models import AttemptItem, State
+from academy.quizzes.models import AttemptItem, QuizSchedule, State
 from academy.quizzes.pages import presentation
 from academy.quizzes.schedules.visibility import find_hidden
 from lessons.item_bank import question_store
@@ -37,14 +37,27 @@ def select_requests(
 def select_open(
     school_class: SchoolClass, section: SectionFilter = EVERYBODY
 ) -> QuerySet[HelpRequest]:
-    """Those from attempts in progress come first, and then the oldest."""
+    """Those from attempts in progress come first, then those that were passed on, and then
+    the oldest.
+    """
     waiting = select_requests(school_class, section).filter(closed_at=None)
-    return waiting.order_by(Case(When(URGENT, then=0), default=1), "pk")
+    return waiting.order_by(
+        Case(When(URGENT, then=0), When(passed_on_at=None, then=2), default=1), "pk"
+    )
 
 
 def select_reports() -> QuerySet[HelpRequest]:
     """The mistakes that students without a class have reported to the site's authors."""
     return HelpRequest.objects.filter(school_class=None).select_related("item__attempt")
+
+
+def find_schedule(asked: HelpRequest) -> QuizSchedule | None:
+    """The exam or the homework that a request is about, if that can be told."""
+    schedules = QuizSchedule.objects.filter(school_class=asked.school_class_id)
+    if asked.item:
+        return schedules.filter(quiz=asked.item.attempt.quiz_id).first()
+    kind, name, *_ = asked.place.split(":")
+    return schedules.filter(quiz__name=name).first() if kind == "question" else None
 
 
 def check_class(school_class: SchoolClass, **signal: Any) -> Check:

@@ -31,6 +31,7 @@ class HelpRequest(models.Model):
     answer = models.JSONField(null=True)
     typed = models.JSONField(null=True)
 
+    passed_on_at = models.DateTimeField(null=True)  # by an assistant, to the instructors
     reply = models.TextField(blank=True)  # staff can close a request without one
     closed_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+"

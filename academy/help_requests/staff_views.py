@@ -7,13 +7,15 @@ from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from academy.classes.gates import require_staff
+from academy.classes.gates import require_staff, require_staff_of_open_class
 from academy.gradebook import grade_changes, section_filter, standings
 from academy.help_requests import inbox, remarking
 from academy.help_requests.forms import ReplyForm
+from academy.help_requests.models import HelpRequest
 from academy.quiz_management import scheduling
 from academy.site.refusals import Refused
 
@@ -50,6 +52,8 @@ def answer_request(request: HttpRequest, pk: int, request_id: int) -> HttpRespon
     school_class, may = require_staff(request, pk)
     requests = inbox.select_requests(school_class)
     asked = get_object_or_404(requests, pk=request_id)
+    if "pass_on" in request.POST:
+        return pass_on(request, asked)
     attempt = asked.graded_attempt
     schedule = school_class.quiz_schedules.filter(quiz=attempt.quiz_id).first() if attempt else None
     may_notify = may.manage and schedule and scheduling.running(schedule)
@@ -63,13 +67,22 @@ def answer_request(request: HttpRequest, pk: int, request_id: int) -> HttpRespon
         "may": may,
         "subject": asked,
         "thread": requests.filter(user=asked.user_id, place=asked.place),
-        "has_left": not school_class.memberships.agreed().filter(user=asked.user_id).exists(),
+        "student": school_class.memberships.agreed().filter(user=asked.user_id).first(),
+        "about": inbox.find_schedule(asked),
         "schedule": schedule,
         "standing": standings.load_standing(schedule, asked.user) if schedule and answer else None,
         "row": inbox.build_row(asked, request.user),
         "form": form,
     }
     return render(request, "help_requests/reply.html", page, status=422 if form.is_bound else 200)
+
+
+def pass_on(request: HttpRequest, asked: HelpRequest) -> HttpResponse:
+    school_class, _ = require_staff_of_open_class(request, asked.school_class_id or 0)
+    waiting = HelpRequest.objects.filter(pk=asked.pk, closed_at=None, passed_on_at=None)
+    waiting.update(passed_on_at=timezone.now())
+    messages.success(request, "Passed the message on. The instructors find it under Needs you.")
+    return redirect("help_requests:inbox", school_class.pk)
 
 
 def submit_reply(request: HttpRequest, form: ReplyForm) -> bool:

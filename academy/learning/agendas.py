@@ -86,6 +86,10 @@ class Assignment:
         return self.status is Status.JOINED_LATE
 
     @property
+    def closed_while_away(self) -> bool:
+        return self.status is Status.AWAY
+
+    @property
     def is_unmarked(self) -> bool:
         return self.status is Status.UNMARKED
 

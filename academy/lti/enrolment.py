@@ -79,7 +79,7 @@ def replace(listed: User, identity: Identity) -> None:
     places = Membership.objects.filter(user=listed, school_class__in=linked, role=Role.STUDENT)
     for place in places.filter(school_class__archived_at=None).order_by("school_class"):
         invitations = list(place.school_class.invitations.filter(used_by=place))
-        members.leave(place, removed=True)
+        members.leave(place, removed=True, is_stand_in=True)
         if not members.is_removed(place.school_class, identity.user):
             enrol(place.school_class, identity.user, Role.STUDENT)
             take_details(place, invitations, identity.user)
@@ -192,7 +192,7 @@ def drop_test_user(course: Course, person: Person) -> None:
     """Takes a test user out of the class, if an earlier release let them in as a student."""
     for member in course.members.filter(identity__subject=person.subject, role=Role.STUDENT):
         for enrolment in find_listed_students(course).filter(user=member.identity.user_id):
-            members.leave(enrolment, removed=True)
+            members.leave(enrolment, removed=True, is_stand_in=True)
         member.delete()
 
 
@@ -207,13 +207,21 @@ def find_listed_students(course: Course) -> QuerySet[Membership]:
 
 
 def keep_student_number(school_class: SchoolClass, user: User, person: Person) -> None:
-    """One that a roster file or an instructor has set stays."""
-    without = school_class.memberships.filter(user=user, role=Role.STUDENT, student_number="")
-    if person.student_number and without.exists():
-        held, details = members.lock(school_class.pk), {"student_number": person.student_number}
+    """One that a roster file or an instructor has set stays. It proves a guess that has it too."""
+    number, own = (
+        person.student_number,
+        school_class.memberships.filter(user=user, role=Role.STUDENT),
+    )
+    guessed = school_class.invitations.filter(is_guessed=True, used_by__in=own)
+    without = own.filter(student_number="").exclude(pk__in=guessed.values("used_by"))
+    proved = guessed.filter(student_number=number)
+    if number and (without.exists() or proved.exists()):
+        held = members.lock(school_class.pk)
         for student in without:
-            member_details.change(held, [(student, details)])
+            member_details.change(held, [(student, {"student_number": number})])
             matching.match_by_number(student)
+        for line in proved if matching.is_student_number(number) else ():
+            matching.close(line, own.get())
 
 
 @transaction.atomic

@@ -9,7 +9,7 @@ from uuid import UUID
 
 from django.conf import settings
 from django.core.mail import EmailMessage, EmailMultiAlternatives
-from django.db.models import EmailField, QuerySet, Value
+from django.db.models import EmailField, Exists, OuterRef, QuerySet, Value
 from django.db.models.functions import Coalesce, NullIf
 from django.template.loader import render_to_string
 from django.urls import reverse
@@ -34,12 +34,14 @@ class Letter:
 
 
 def addressed() -> QuerySet[Membership]:
-    """Members with the `address` for their class's mail: the account's, or else the roster's. The
-    domain `.invalid` is reserved for addresses that are none, as simulated students have.
+    """Members with the `address` for their class's mail: the account's, or else the roster's if
+    that is proved to be theirs. The domain `.invalid` is reserved for addresses that are none, as
+    simulated students have.
     """
     address = Coalesce(NullIf("user__email", Value("")), "email", output_field=EmailField())
     real = Membership.objects.agreed().filter(user__is_active=True, school_class__is_sample=False)
-    present = real.annotate(address=address)
+    is_guessed = Exists(Invitation.objects.filter(used_by=OuterRef("pk"), is_guessed=True))
+    present = real.exclude(is_guessed, user__email="").annotate(address=address)
     return present.exclude(address="").exclude(address__endswith=".invalid")
 
 
@@ -167,6 +169,19 @@ def write_release_reminder(message: Message) -> Letter | None:
     )
 
 
+def write_applicants_alert(message: Message) -> Letter | None:
+    school_class = SchoolClass.objects.filter(pk=message.about).first()
+    if school_class is None or not school_class.join_requests.exists():
+        return None
+    return Letter(
+        to=address_in(school_class, message),
+        subject=f"[{school_class}] Somebody is waiting for a place",
+        path=reverse("classes:people", args=[school_class.pk], fragment="applicants"),
+        details={"school_class": school_class},
+        is_optional=True,
+    )
+
+
 def local_time(at: datetime, school_class: SchoolClass) -> str:
     local = at.astimezone(school_class.zone)
     return f"{local.day} {local:%B %Y at %H:%M:%S} ({school_class.time_zone})"
@@ -179,4 +194,5 @@ WRITERS: dict[str, Callable[[Message], Letter | None]] = {
     Message.Kind.ANNOUNCEMENT: announcement,
     Message.Kind.REPLY: write_reply_alert,
     Message.Kind.RELEASE: write_release_reminder,
+    Message.Kind.APPLICANTS: write_applicants_alert,
 }

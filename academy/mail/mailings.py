@@ -89,6 +89,34 @@ def send_invitations(school_class: SchoolClass, only: str = "") -> int:
 
 
 @transaction.atomic
+def send_own_link(line: Invitation) -> None:
+    """Lets a guessed member confirm the roster's address. Raises Refused."""
+    members.lock_open(line.school_class_id)
+    message = Message(kind=Kind.INVITATION, about=str(line.pk))
+    if was_queued(message, within=HOUR):
+        raise Refused("The link was mailed within the last hour. Look in your spam folder.")
+    outbox.queue([message], f"class:{line.school_class_id}")
+
+
+def was_queued(message: Message, *, within: timedelta) -> bool:
+    same = Message.objects.filter(kind=message.kind, about=message.about, user=message.user_id)
+    return same.filter(created_at__gt=timezone.now() - within).exists()
+
+
+def announce_applicants(school_class: SchoolClass, **signal: Any) -> None:
+    """Receives `place_requested`."""
+    instructors = subscribers("announcements").filter(
+        school_class=school_class, role=Role.INSTRUCTOR
+    )
+    messages = [
+        Message(kind=Kind.APPLICANTS, user_id=instructor.user_id, about=str(school_class.pk))
+        for instructor in (instructors if outbox.is_on() else ())
+    ]
+    if fresh := [message for message in messages if not was_queued(message, within=24 * HOUR)]:
+        outbox.queue(fresh, f"class:{school_class.pk}")
+
+
+@transaction.atomic
 def announce(
     school_class: SchoolClass,
     author: AnyUser,
@@ -183,7 +211,7 @@ def send_again(chosen: QuerySet[Message]) -> int:
         | Q(Exists(preferences.filter(receipts=False)), kind=Kind.RECEIPT)
         | Q(
             Exists(preferences.filter(announcements=False)),
-            kind__in=[Kind.ANNOUNCEMENT, Kind.REPLY, Kind.RELEASE],
+            kind__in=[Kind.ANNOUNCEMENT, Kind.REPLY, Kind.RELEASE, Kind.APPLICANTS],
         )
     ).update(state=State.DROPPED, answer="")
     wanted = list(unsent.exclude(state=State.DROPPED).values_list("pk", flat=True))

@@ -14,6 +14,7 @@ class Message(models.Model):
         ANNOUNCEMENT = "announcement"
         REPLY = "reply"
         RELEASE = "release", "Reminder to release"
+        APPLICANTS = "applicants", "People wait for a place"
 
     class State(models.TextChoices):
         WAITING = "waiting", "waiting to be sent"
@@ -24,8 +25,8 @@ class Message(models.Model):
     kind = models.CharField(max_length=12, choices=Kind.choices)
     # None for an invitation, whose person has no account yet.
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, null=True, related_name="+")
-    # The primary key of the invitation, the attempt, the announcement, the schedule, or a
-    # reply's class.
+    # The primary key of the invitation, the attempt, the announcement, the schedule, or the
+    # class of a reply or of applicants.
     about = models.CharField(max_length=36, blank=True)
     state = models.CharField(max_length=8, choices=State.choices, default=State.WAITING)
     answer = models.CharField("last error", max_length=ANSWER_LENGTH_MAX, blank=True)

@@ -9,4 +9,5 @@ urlpatterns = [
     path("accounts/password/mail/", views.reset, name="reset"),
     path("classes/<int:pk>/announcements/", views.announcements, name="announcements"),
     path("classes/<int:pk>/invitations/mail/", views.invitations, name="invitations"),
+    path("classes/<int:pk>/own-link/", views.mail_own_link, name="own_link"),
 ]

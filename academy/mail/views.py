@@ -88,6 +88,21 @@ def invitations(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "mail/invitations.html", page)
 
 
+@login_required
+@require_POST
+def mail_own_link(request: HttpRequest, pk: int) -> HttpResponse:
+    require_server()
+    lines = require_member_or_admin(request, pk)[0].invitations.exclude(email="")
+    for line in lines.filter(used_by__user=request.user.pk, is_guessed=True):
+        try:
+            mailings.send_own_link(line)
+        except Refused as refused:
+            messages.error(request, str(refused))
+        else:
+            messages.success(request, "The link is on its way to the address on the roster.")
+    return redirect("classes:class", pk)
+
+
 @never_cache
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -138,6 +138,7 @@ def copy(
             opens_on=opens_on,
             closes_on=closes_on,
             shows_progress=source.shows_progress,
+            assistants_grant_dates=source.assistants_grant_dates,
         ),
     )
     section_ids: dict[Any, int] = {

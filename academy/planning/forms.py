@@ -1,15 +1,13 @@
-"""The forms for a copy of a class, a section's dates and a student's accommodation."""
+"""The forms for a copy of a class and for a section's dates."""
 
-from decimal import Decimal
 from typing import Any
 
 from django import forms
 
 from academy.classes.forms import TimeZoneField, check_printable
-from academy.classes.models import EXTRA_ATTEMPTS_MAX, RosterDetails, SchoolClass
+from academy.classes.models import SchoolClass
 from academy.planning import copies, section_dates
 from academy.planning.plan_forms import FirstDayField
-from academy.quiz_management.fields import TimeFactorField, WholeField
 from academy.quiz_management.forms import OnTheClassClock
 from academy.quizzes.models import QuizSchedule, SectionDates
 
@@ -48,24 +46,3 @@ class SectionDatesForm(OnTheClassClock):
         for name, text in [] if self.errors else section_dates.problems(self.schedule, data):
             self.add_error(name, text)
         return data
-
-
-class AccommodationForm(forms.Form):
-    time_factor = TimeFactorField(
-        required=False,
-        help_text="With 1.5, a quiz of 60 minutes gives this student 90 minutes.",
-    )
-    extra_attempts = WholeField(
-        0, EXTRA_ATTEMPTS_MAX, "attempts", label="Extra attempts", required=False
-    )
-
-    def __init__(self, student: RosterDetails, data: Any = None) -> None:
-        initial = {name: getattr(student, name) or None for name in self.base_fields}
-        super().__init__(data, initial=initial)
-
-    def clean_time_factor(self) -> Decimal | None:
-        factor: Decimal | None = self.cleaned_data["time_factor"]
-        return None if factor == 1 else factor
-
-    def clean_extra_attempts(self) -> int:
-        return self.cleaned_data["extra_attempts"] or 0

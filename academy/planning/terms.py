@@ -304,8 +304,13 @@ def personalise(term: Term, enrolments: Collection[Membership]) -> dict[int, Ter
     schedules = {entry.schedule.pk: entry.schedule for entry in term.entries if entry.schedule}
     rows = PolicyOverride.objects.filter(schedule__in=schedules, user__in=found).order_by("pk")
     newest = {(row.schedule_id, row.user_id): row for row in rows}
-    timed = [pk for pk, schedule in schedules.items() if schedule.time_limit_s]
-    own = {(pk, one.user_id) for one in enrolments if one.time_factor for pk in timed} | set(newest)
+    own = set(newest) | {
+        (pk, one.user_id)
+        for one in enrolments
+        if one.time_factor or one.extra_days
+        for pk, schedule in schedules.items()
+        if (one.extra_days if schedule.is_homework else one.time_factor)
+    }
     placed = placements.of(schedules.values(), {user for _, user in own}) if own else {}
     extended: dict[int, dict[str, Any]] = defaultdict(dict)
     for pk, user in own:

@@ -1,7 +1,6 @@
 from django.urls import path
 
 from academy.planning import (
-    catch_up_views,
     lesson_weeks,
     page_views,
     plan_views,
@@ -19,19 +18,11 @@ urlpatterns = [
     path("<int:pk>/plan/skip-page/", page_views.skip_page, name="skip_page"),
     path("<int:pk>/plan/include-page/", page_views.include_page, name="include_page"),
     path("<int:pk>/plan/add-page/", page_views.add_page, name="add_page"),
-    path("<int:pk>/plan/catch-up/<int:enrolment>/", catch_up_views.decide, name="catch_up"),
     path("<int:pk>/copy/", views.copy, name="copy"),
     path("<int:pk>/sections/<int:section>/quizzes/", views.section_quizzes, name="section_quizzes"),
     path(
         "<int:pk>/sections/<int:section>/quizzes/<int:schedule>/",
         views.section_quiz,
         name="section_quiz",
-    ),
-    path("<int:pk>/accommodations/", views.accommodations, name="accommodations"),
-    path("<int:pk>/accommodations/<int:enrolment>/", views.accommodation, name="accommodation"),
-    path(
-        "<int:pk>/accommodations/invited/<int:invitation>/",
-        views.invited_accommodation,
-        name="invited",
     ),
 ]

@@ -1,32 +1,26 @@
-"""The copy of a class, sections' dates and accommodations, all for its instructors."""
+"""The copy of a class and its sections' dates, for its instructors."""
 
-from collections.abc import Iterable
 from datetime import timedelta
 from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
-from django.views.decorators.cache import never_cache
+from django.shortcuts import redirect, render
 from django.views.decorators.http import require_GET, require_http_methods
 
-from academy.classes import matching, members, names, time_zones
-from academy.classes.gates import require_instructor, require_instructor_of_open_class
-from academy.classes.models import Role, RosterDetails, SchoolClass
+from academy.classes import time_zones
+from academy.classes.gates import require_instructor
+from academy.classes.models import SchoolClass
 from academy.classes.section_views import find_section_to_change
-from academy.classes.staff_views import student_of
 from academy.gradebook import grade_changes, lifting
 from academy.planning import copies, section_dates
-from academy.planning.forms import AccommodationForm, CopyForm, SectionDatesForm
+from academy.planning.forms import CopyForm, SectionDatesForm
 from academy.planning.terms import load_term
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.regrades import originals
-from academy.quizzes.schedules import placements, policy, released_keys, rule_warnings
+from academy.quizzes.schedules import policy, released_keys
 from academy.site.refusals import Refused
-from academy.web.parameters import to_non_negative_int
-
-INVITED = "invited-"  # before an invitation's id, in the choice of a student
 
 
 @login_required
@@ -153,88 +147,3 @@ def section_quiz(request: HttpRequest, pk: int, section: int, schedule: int) -> 
         return redirect("planning:section_quizzes", pk, section)
     page = {"class": held.school_class, "section": held, "schedule": quiz, "own": own, "form": form}
     return render(request, "planning/section_quiz.html", page, status=422 if form.errors else 200)
-
-
-@login_required
-@require_GET
-@never_cache
-def accommodations(request: HttpRequest, pk: int) -> HttpResponse:
-    """Who has one, and the choice of one more student."""
-    found = require_instructor_of_open_class(request, pk)
-    if chosen := request.GET.get("student"):
-        if chosen.startswith(INVITED):
-            return redirect(
-                "planning:invited", pk, to_non_negative_int(chosen.removeprefix(INVITED))
-            )
-        return redirect(
-            "planning:accommodation", pk, student_of(found, to_non_negative_int(chosen)).pk
-        )
-    students = names.by_last_name(
-        found.memberships.filter(role=Role.STUDENT).select_related("user")
-    )
-    invited = names.by_last_name(matching.waiting(found))
-    page = {
-        "class": found,
-        "students": students,
-        "invited": invited,
-        "granted": with_accommodations(students),
-        "promised": with_accommodations(invited),
-        "unmatched": rule_warnings.accommodations_unmatched(found),
-    }
-    return render(request, "planning/accommodations.html", page)
-
-
-def with_accommodations(people: Iterable[RosterDetails]) -> list[tuple[RosterDetails, str]]:
-    return [
-        (one, words)
-        for one in people
-        if (words := placements.accommodation(one.time_factor, one.extra_attempts))
-    ]
-
-
-@login_required
-@require_http_methods(["GET", "POST"])
-@never_cache
-def accommodation(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
-    """One student's, and what it comes to in each quiz."""
-    found = require_instructor_of_open_class(request, pk)
-    held = student_of(found, enrolment)
-    form = AccommodationForm(held, request.POST or None)
-    if form.is_valid():
-        try:
-            with lifting.offer_afterwards(request, found):
-                members.set_details(held, form.cleaned_data)
-        except Refused as refused:
-            form.add_error(None, str(refused))
-        else:
-            words = placements.accommodation(**form.cleaned_data) or "no accommodation"
-            messages.success(request, f"{held.name} has {words} in every quiz of this class.")
-            return redirect("planning:accommodation", pk, enrolment)
-    schedules = list(found.quiz_schedules.select_related("quiz"))
-    rules = policy.of_quizzes(schedules, held.user_id)
-    rows = [(one, rules[one.pk]) for one in schedules]
-    page = {"class": found, "name": held.name, "enrolment": held, "form": form, "rows": rows}
-    return render(request, "planning/accommodation.html", page, status=422 if form.errors else 200)
-
-
-@login_required
-@require_http_methods(["GET", "POST"])
-@never_cache
-def invited_accommodation(request: HttpRequest, pk: int, invitation: int) -> HttpResponse:
-    """The accommodation of a student who has not joined yet."""
-    found = require_instructor_of_open_class(request, pk)
-    held = get_object_or_404(found.invitations, pk=invitation)
-    form = AccommodationForm(held, request.POST or None)
-    if form.is_valid():
-        try:
-            members.accommodate_invited(held, form.cleaned_data)
-        except Refused as refused:
-            form.add_error(None, str(refused))
-        else:
-            words = placements.accommodation(**form.cleaned_data) or "no accommodation"
-            messages.success(request, f"{held.label} gets {words} in every quiz of this class.")
-            return redirect("planning:accommodations", pk)
-    elif held.used_by_id and not form.is_bound:
-        return redirect("planning:accommodation", pk, held.used_by_id)
-    page = {"class": found, "name": held.label, "form": form}
-    return render(request, "planning/accommodation.html", page, status=422 if form.errors else 200)

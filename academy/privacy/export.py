@@ -28,6 +28,7 @@ from django.db.models import Prefetch, Q, prefetch_related_objects
 
 from academy.accounts.models import User
 from academy.audit.models import Entry
+from academy.classes import member_details
 from academy.classes.models import Invitation, Membership
 from academy.exercises.models import StoredModule, Submission
 from academy.exercises.modules import unpack
@@ -61,6 +62,7 @@ FORMAT_VERSION = 1
 MEMORY_BYTES = 1024 * 1024  # of a file; more goes to the disk
 ROWS = 200  # read at a time
 ATTEMPTS = 50  # with all their answers
+FROM_ROSTER = ("listed_as", *member_details.ALL)
 Rows = Iterable[dict[str, Any]]
 
 
@@ -166,14 +168,21 @@ def trail(user: User) -> Rows:
         }
         if not told["by_you"]:
             told["actor_name"] = ""
-        yield told | ({"what": entry.object_repr, "changes": entry.changes} if entry.is_own else {})
+        changes = entry.changes
+        if changes and entry.content_type == kinds[Membership]:  # a match may have been wrong
+            changes |= dict.fromkeys(changes.keys() & FROM_ROSTER, ("not shown", "not shown"))
+        yield told | ({"what": entry.object_repr, "changes": changes} if entry.is_own else {})
 
 
 def classes(user: User) -> Rows:
     enrolments = Membership.with_dropped.filter(user=user)
     for enrolment in enrolments.select_related("school_class").order_by("pk"):
-        yield row(enrolment) | {
-            "invitations": [row(one) for one in Invitation.objects.filter(used_by=enrolment)],
+        told = row(enrolment)
+        if enrolment.guessed_line:
+            told |= dict.fromkeys(FROM_ROSTER) | {"withheld": list(FROM_ROSTER)}
+        proven = Invitation.objects.filter(used_by=enrolment, is_guessed=False)
+        yield told | {
+            "invitations": [row(one) for one in proven],
             "assists": [row(one)["section"] for one in enrolment.assists.order_by("pk")],
         }
 

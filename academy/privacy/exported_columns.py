@@ -30,6 +30,7 @@ ROSTER_DETAILS = (
     "section",
     "time_factor",
     "extra_attempts",
+    "extra_days",
 )
 
 
@@ -104,6 +105,7 @@ SHAPES: dict[str, ExportedColumns] = {
             "agreed_at",
             "dropped_at",
             "is_asked_back",
+            "earlier_stays",
             "progress_notice_at",
             "plan_exceptions",
         ),
@@ -121,7 +123,7 @@ SHAPES: dict[str, ExportedColumns] = {
         },
     ),
     "classes.JoinRequest": ExportedColumns(
-        told=("school_class", "how", "created_at"),
+        told=("school_class", "how", "created_at", "declined_at", "is_waiting"),
         left={"id": OURS, "invitation": "not the person's until an instructor says so"},
     ),
     "classes.Removal": ExportedColumns(told=("school_class", "created_at"), left={"id": OURS}),
@@ -135,6 +137,7 @@ SHAPES: dict[str, ExportedColumns] = {
             "archived_at",
             "shows_progress",
             "is_sample",
+            "assistants_grant_dates",
         ),
         left={"id": OURS, "join_code": OPENS, "code_expires_at": OPENS, "door_open_until": OPENS},
     ),
@@ -356,6 +359,7 @@ SHAPES: dict[str, ExportedColumns] = {
             "url",
             "text",
             "is_regrade",
+            "passed_on_at",
             "created_at",
             "run",
             "reply",

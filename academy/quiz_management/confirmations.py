@@ -20,8 +20,8 @@ from academy.quizzes.schedules import policy
 View = Callable[[HttpRequest], HttpResponse]
 CONSENTS = ("end_attempts", "close_now")
 FORMS = re.compile(
-    r"/classes/(\d{1,18})/(?:archive/|plan/(?:item/)?|(?:accommodations|sections)/.+"
-    r"|members/\d+/details/|quizzes/\d+/(?:students/\d+/)?)"
+    r"/classes/(\d{1,18})/(?:archive/|plan/(?:item/)?|(?:exceptions|sections)/.+"
+    r"|members/\d+/details/|quizzes/\d+/)"
 )
 
 

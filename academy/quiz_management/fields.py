@@ -69,7 +69,7 @@ class TimeFactorField(ExactField):
     widget = forms.TextInput(attrs={"inputmode": "decimal", "autocomplete": "off", "size": 8})
 
     def __init__(self, **kwargs: Any) -> None:
-        label = "Time limit multiplied by"
+        label = "Time multiplied by"
         super().__init__(Decimal(1), TIME_FACTOR_MAX, "a number", label=label, **kwargs)
 
     def to_python(self, value: Any) -> Any:

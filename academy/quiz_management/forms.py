@@ -17,8 +17,8 @@ from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
 from academy.gradebook.models import WEIGHT_MAX, Column
 from academy.quiz_management import graded_items, scheduling
-from academy.quiz_management.fields import ExactField, ReasonField, TimeFactorField, WholeField
-from academy.quizzes.models import Mode, PolicyOverride, QuizSchedule
+from academy.quiz_management.fields import ExactField, ReasonField, WholeField
+from academy.quizzes.models import Mode, QuizSchedule
 from academy.quizzes.models.schedules import (
     ATTEMPTS_MAX,
     GRACE_S,
@@ -436,75 +436,6 @@ def list_lessons_with_untitled(author: Any) -> list[Lesson]:
 def named(quiz: Quiz) -> str:
     size = f"{'private, ' if quiz.is_exam else ''}{counted(quiz.size, 'question')}"
     return f"Lesson {quiz.lesson and quiz.lesson.number}: {quiz} ({size})"
-
-
-class OverrideForm(OnTheClassClock):
-    """Other rules for one student. What is left empty is as for everybody."""
-
-    time_factor = TimeFactorField(required=False, help_text="1.5 gives half as much time again.")
-    time_limit = minutes_field(
-        label="Time limit in minutes", help_text="The limit before it is multiplied."
-    )
-    attempts_max = WholeField(1, ATTEMPTS_MAX, "attempts", label="Attempts", required=False)
-    exact = forms.BooleanField(
-        label="Keep these rules even if those of the class become more generous",
-        required=False,
-        help_text="Without the tick, the student gets a later date, more time or more attempts "
-        "when the class does. A rule that you make stricter than the class's holds in any case.",
-    )
-    reason = ReasonField(
-        help_text="The reason is kept permanently. The student can read it beside the rules and "
-        "in the gradebook."
-    )
-    field_order = (
-        "time_factor",
-        "due_at",
-        "closes_at",
-        "opens_at",
-        "attempts_max",
-        "time_limit",
-        "reason",
-    )
-
-    def __init__(
-        self, schedule: QuizSchedule, override: PolicyOverride | None, *args: Any, **kwargs: Any
-    ) -> None:
-        kwargs["initial"] = (
-            {}
-            if override is None
-            else {
-                "time_factor": override.time_factor,
-                "attempts_max": override.attempts_max,
-                "exact": override.exact,
-                "time_limit": override.time_limit_s // 60 if override.time_limit_s else None,
-            }
-        )
-        super().__init__(*args, **kwargs)
-        self.schedule = schedule
-        self.begin(schedule.school_class, override)
-        for name in ("time_factor", "time_limit", "attempts_max") if schedule.is_homework else ():
-            self.fields[name].widget = forms.HiddenInput()
-
-    def clean(self) -> dict[str, Any]:
-        data = super().clean() or {}
-        if self.errors:
-            return data
-        if not scheduling.any_of(self.different().values()):
-            self.add_error(
-                None,
-                "These are the rules of the class. Change at least one of them. To remove the "
-                "student's own rules, use the button below.",
-            )
-        own = scheduling.proposed(self.schedule, self.before, self.different(), data["exact"])
-        self.add_problems(scheduling.merged(self.schedule, own))
-        return data
-
-    def different(self) -> dict[str, Any]:
-        data = dict(self.cleaned_data)
-        data["time_limit_s"] = seconds(
-            data.pop("time_limit"), getattr(self.before, "time_limit_s", None)
-        )
-        return {name: data[name] for name in scheduling.OVERRIDABLE}
 
 
 class ReasonForm(forms.Form):

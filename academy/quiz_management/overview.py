@@ -14,7 +14,7 @@ from typing import Any
 from django.db.models import Case, Count, Q, QuerySet, Value, When, prefetch_related_objects
 
 from academy.classes.models import Membership, Role, SchoolClass
-from academy.quiz_management import scheduling, similarity
+from academy.quiz_management import similarity
 from academy.quizzes.attempts import challenges
 from academy.quizzes.marking import interventions, marks
 from academy.quizzes.marking.marks import Score
@@ -23,7 +23,6 @@ from academy.quizzes.models import (
     Attempt,
     AttemptItem,
     GradeEvent,
-    PolicyOverride,
     QuizSchedule,
     ResponseEvent,
     State,
@@ -315,22 +314,4 @@ def ended(attempt: Attempt) -> Mapping[str, Any]:
         "rules": rules,
         "used_s": used_s(attempt, policy.now()),
         "credit": credit(rules, attempt),
-    }
-
-
-def history(schedule: QuizSchedule, user: Any) -> list[PolicyOverride]:
-    """A student's rows, the newest first."""
-    return list(
-        PolicyOverride.objects.filter(schedule=schedule, user=user)
-        .select_related("actor")
-        .order_by("-pk")
-    )
-
-
-def different(schedule: QuizSchedule) -> dict[int, PolicyOverride]:
-    """By user, those for whom something is different now."""
-    return {
-        user: one
-        for user, one in rule_warnings.newest_overrides(schedule).items()
-        if scheduling.is_different(one)
     }

@@ -24,10 +24,6 @@ urlpatterns = [
     path("<int:pk>/quizzes/<int:schedule>/results/", result_views.show_results, name="results"),
     path("<int:pk>/quizzes/<int:schedule>/curve/", result_views.change_curve, name="curve"),
     path("<int:pk>/quizzes/<int:schedule>/remove/", views.remove, name="remove"),
-    path("<int:pk>/quizzes/<int:schedule>/students/", views.students, name="students"),
-    path(
-        "<int:pk>/quizzes/<int:schedule>/students/<int:enrolment>/", views.student, name="student"
-    ),
     path("<int:pk>/quizzes/<int:schedule>/questions/", marking_views.questions, name="questions"),
     path(
         "<int:pk>/quizzes/<int:schedule>/questions/<slug:uid>/", marking_views.begin, name="marking"

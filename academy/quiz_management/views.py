@@ -1,29 +1,23 @@
-"""A class's quizzes for its staff: which are set, by which rules, what is different for one
-student. Attempts: `attempt_views`.
-"""
+"""A class's quizzes for its staff: which are set, and by which rules."""
 
 from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from academy.classes.gates import require_instructor_of_open_class, require_staff
-from academy.classes.models import Membership, SchoolClass
-from academy.classes.names import by_last_name
+from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
-from academy.gradebook import grade_changes, lifting, standings
+from academy.gradebook import grade_changes, lifting
 from academy.quiz_management import frame, overview, scheduling
-from academy.quiz_management.actions.sittings import ChangeRules, RemoveRules
 from academy.quiz_management.forms import ScheduleForm, list_lessons_with_untitled
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
-
-DIGITS_MAX = 15
 
 
 def schedule_of(school_class: SchoolClass, pk: int) -> QuizSchedule:
@@ -175,81 +169,3 @@ def remove(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     if exam := found.exams.filter(quiz=held.quiz).first():
         return redirect("exams:exam", pk, exam.pk)
     return redirect("quiz_management:quizzes", pk)
-
-
-# Other rules for one student
-
-
-@login_required
-@require_safe
-@never_cache
-def students(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
-    """Whose rules differ, and the choice of one more student."""
-    found = require_instructor_of_open_class(request, pk)
-    held = schedule_of(found, schedule)
-    chosen = request.GET.get("seat", "")
-    if chosen:
-        if not (chosen.isascii() and chosen.isdecimal() and len(chosen) <= DIGITS_MAX):
-            raise Http404("There is no such student.")
-        return redirect(
-            "quiz_management:student",
-            pk,
-            schedule,
-            get_object_or_404(overview.students(found), pk=chosen).pk,
-        )
-    enrolments, others = by_last_name(overview.students(found)), overview.different(held)
-    different = [
-        (enrolment, others[enrolment.user_id])
-        for enrolment in enrolments
-        if enrolment.user_id in others
-    ]
-    page = {"class": found, "schedule": held, "enrolments": enrolments, "different": different}
-    return render(request, "quizzes/staff/students.html", page)
-
-
-@login_required
-@require_http_methods(["GET", "HEAD", "POST"])
-@never_cache
-def student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -> HttpResponse:
-    """One student's rules, what they were before, and others from now on."""
-    found = require_instructor_of_open_class(request, pk)
-    held = schedule_of(found, schedule)
-    sits = get_object_or_404(overview.students(found), pk=enrolment)
-    [standing], may = standings.load_standings(held, [sits]), require_staff(request, pk)[1]
-    data = request.POST if request.method == "POST" else None
-    is_back = request.POST.get("do") == RemoveRules.key
-    action = ChangeRules(standing, may, request.user, None if is_back else data)
-    back = RemoveRules(standing, may, request.user, data if is_back else None, "back")
-    if text := (back if is_back else action).carry_out():
-        messages.success(request, text)
-        warn_of_rules(request, held, sits, action.form.notes)
-        return redirect("quiz_management:student", pk, schedule, enrolment)
-    page = {
-        "class": found,
-        "schedule": held,
-        "enrolment": sits,
-        "action": action,
-        "form": action.form,
-        "back": back.form,
-        "rules": standing.rules,
-        "is_different": scheduling.is_different(standing.override),
-        "history": overview.history(held, sits.user),
-        "running": standing.attempt if standing.is_writing else None,
-    }
-    return render(request, "quizzes/staff/student.html", page, status=200 if data is None else 422)
-
-
-def warn_of_rules(
-    request: HttpRequest, schedule: QuizSchedule, enrolment: Membership, notes: list[str]
-) -> None:
-    rules = policy.for_user(schedule, enrolment.user)
-    for note in notes:
-        messages.warning(request, note)
-    newest = policy.override_of(schedule, enrolment.user)
-    if newest is not None and newest.time_factor is not None and rules.time_limit_s is None:
-        messages.warning(
-            request,
-            "There is no time limit now, so there is nothing to multiply until you set one.",
-        )
-    if newest is not None and newest.stricter:
-        messages.warning(request, f"These rules give {enrolment.name} less than the class has.")

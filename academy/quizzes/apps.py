@@ -19,8 +19,8 @@ class QuizzesConfig(AppConfig):
         from academy.quizzes.preparation import demand
         from academy.quizzes.regrades import enforcement, requests  # noqa: F401
         from academy.quizzes.schedules import (
-            closed_work,
             disclosures,
+            kept_dates,
             kept_questions,
         )
         from labs.runs.progress import challenge_passed
@@ -36,7 +36,7 @@ class QuizzesConfig(AppConfig):
         questions_changed.connect(kept_questions.refresh_fixed_keys)
         post_save.connect(demand.prepare_schedule, sender="quizzes.QuizSchedule")
         post_save.connect(changes.announce_notice, sender="quizzes.Notice")
-        sections_changing.connect(closed_work.keep_closed)
+        sections_changing.connect(kept_dates.keep_dates)
         signals.marks_wanted.connect(jobs.enqueue)
         signals.marked.connect(own_work.handle_marked)
         signals.marked.connect(homework.follow_marks)

@@ -160,7 +160,7 @@ def enrol_students(site, instructor, student, laggard, photograph):
     expect(instructor.page.locator(".messages")).to_contain_text("Let in 2 students.")
     student.page.reload()
     student.choose("Distributed Systems")
-    student.sees("Student 01")
+    student.sees("The staff have matched your account")
 
 
 def see_who_is_behind(site, instructor, student, laggard):
@@ -217,11 +217,12 @@ def give_a_lecture(instructor, student, photograph):
 
 def give_an_extension(instructor):
     instructor.open_the_quiz("Settings")
-    instructor.choose("For one student")
+    instructor.choose("Exceptions")
     instructor.select("Student", "Student 01")
     instructor.choose("Choose")
-    instructor.fill({"Due": f"{day(FIRST_DAY + 28)}T12:00", "Reason": "Agreed extension"})
-    instructor.choose("Save")
+    instructor.fill({"New date": f"{day(FIRST_DAY + 28)}T12:00", "Reason": "Agreed extension"})
+    instructor.sees("If you grant this: Student 01 can earn full marks until")
+    instructor.choose("Grant")
 
 
 class RecentSitting(PastSitting):

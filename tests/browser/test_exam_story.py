@@ -238,7 +238,10 @@ def test_an_eventful_exam_ends_with_the_right_grades(open_laptop):
     ben.answer("q-large")
     ben.submit()
 
-    ines.act("eve", "Set a make-up", {"Opens": format_time(120)})
+    ines.choose("Set a make-up")
+    ines.fill({"Make-up opens": format_time(120), "Reason": "Ill"})
+    ines.choose("Grant")
+    ines.sees("The make-up has its own code")
     correct_the_key(ines)
     ines.open_part("Results")
     add_the_curve(ines)

@@ -42,7 +42,8 @@ def school(live_site):
     for user in students:
         members.enrol(made, user, JoinMethod.CODE)
     roster_import.apply(made, roster.read(ROSTER).rows)
-    members.match(made, [(one.invitation.pk, one.enrolment.pk) for one in matching.guesses(made)])
+    guesses = matching.guess_lines(made).undisputed
+    members.match(made, [(one.invitation.pk, one.person.pk) for one in guesses])
     for title, marks in MARKS.items():
         column = columns.add_column(made, title=title, points=Decimal(100), weight=Decimal(1))
         for user, mark in zip(students, map(Decimal, marks), strict=True):

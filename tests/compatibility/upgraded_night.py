@@ -179,7 +179,8 @@ def settle_places():
     """Ines gives Mia Meier's place to its claimant, and lets in all who are new."""
     ines, people = client_of(user("ines")), page("ines", f"{CLASS}people/")
     deleted = len(people.select("[aria-labelledby=deleted] li"))
-    ines.post(people.select_one("form[action*='/claims/']")["action"], {"do": "give"})
+    claim = people.select_one("[aria-labelledby=conflicts] form")
+    ines.post(claim["action"], {field["name"]: field["value"] for field in claim.select("input")})
     everybody = people.select_one("[aria-labelledby=applicants] .primary")["value"]
     ines.post(f"{CLASS}waiting/let-in/", {"pair": everybody})
     left = get("ines", f"{CLASS}people/").context["applicants"]

@@ -226,7 +226,7 @@ def own_lab():
 
 def accommodation():
     """Alice begins the quiz of twenty minutes and two attempts."""
-    get("ines", f"{CLASS}accommodations/")
+    get("ines", f"{CLASS}exceptions/")
     client_of(user("alice")).post("/quizzes/timed/begin/", {"class": 1})
     attempt = attempts()["alice/timed"]
     rules = policy.for_user(QuizSchedule.objects.get(quiz=attempt.quiz), attempt.user)

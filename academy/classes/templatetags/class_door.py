@@ -1,4 +1,4 @@
-"""Template tags for staff: the door, join requests, claimed roster lines and deleted accounts."""
+"""Template tags for staff: the door, join requests, roster conflicts and deleted accounts."""
 
 from typing import Any
 
@@ -22,35 +22,40 @@ def offer_door(
     return {"class": shown, "is_projected": is_projected, "request": context["request"]}
 
 
+def load_guesses(context: Any, school_class: SchoolClass, may: Access) -> matching.Guesses:
+    """Only instructors see them, and a page that has them already passes them on."""
+    if school_class.archived or not may.manage:
+        return matching.Guesses(())
+    return context.get("guesses") or matching.guess_lines(school_class)
+
+
 @register.inclusion_tag("classes/applicants.html", takes_context=True)
 def show_applicants(context: Any, school_class: SchoolClass, may: Access) -> dict[str, Any]:
-    applicants = [] if school_class.archived else join_requests.list_applicants(school_class)
+    guesses = load_guesses(context, school_class, may)
+    applicants = join_requests.list_applicants(school_class, guesses)
     shown = applicants[:APPLICANTS_MAX]
-    claimed = matching.select_claimed(school_class).select_related(
-        "used_by__user", "claimed_by__user"
-    )
     return {
-        "claimed": claimed if may.manage and not school_class.archived else [],
+        "conflicts": list(guesses.conflicts.items())[:APPLICANTS_MAX],
         "class": school_class,
         "may": may,
         "request": context["request"],
         "applicants": shown,
         "more": len(applicants) - len(shown),
-        "together": [applicant for applicant in shown if not applicant.is_returning],
+        "together": [applicant for applicant in shown if applicant.is_ordinary],
     }
 
 
-@register.inclusion_tag("classes/door_needs.html")
-def list_door_needs(school_class: SchoolClass, may: Access) -> dict[str, Any]:
+@register.inclusion_tag("classes/door_needs.html", takes_context=True)
+def list_door_needs(context: Any, school_class: SchoolClass, may: Access) -> dict[str, Any]:
     """Renders the entries of "Needs you" that are about joining the class."""
     is_ahead = Q(closes_at=None) | Q(closes_at__gt=clock.now())
-    timed = school_class.quiz_schedules.filter(is_ahead, time_limit_s__gt=0, ungraded_at=None)
+    exams = school_class.quiz_schedules.filter(is_ahead, is_homework=False, ungraded_at=None)
     return {
         "class": school_class,
         "waiting": school_class.join_requests.filter(user__is_active=True).count(),
-        "claimed": may.manage and matching.select_claimed(school_class).count(),
+        "conflicts": len(load_guesses(context, school_class, may).conflicts),
         "deleted": may.manage and school_class.vacancies.filter(is_news=True).count(),
         "accommodations": may.manage
-        and timed.exists()
+        and exams.exists()
         and matching.select_accommodated(school_class).count(),
     }

@@ -32,6 +32,9 @@ def render_progress(row: Row) -> str:
 def render_links(row: Row, url: str) -> str:
     label = escape(f"Actions for {row.name}")
     more = f'<a class="button small live-more" href="{url}" aria-label="{label}" data-panel></a>'
+    if row.need and row.grant_url:
+        address, text = escape(row.grant_url), escape(row.need.button)
+        return f'<a class="button small" href="{address}">{text}</a> {more}'
     if not (row.need and row.has_button):
         return more
     address, text = f"{url}?do={row.need.action}", escape(row.need.button)

@@ -4,17 +4,22 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from django.urls import reverse
+
 from academy.classes.access import Access
 from academy.exams.invigilation import student_actions
 from academy.exams.invigilation.seats import MINUTE, Kind, Seat
 from academy.formats.plurals import counted
 from academy.gradebook import cautions
 from academy.gradebook.standings import Status
+from academy.grants.rights import may_grant
 from academy.quizzes.models import Mode
 from academy.quizzes.models.attempts import EndReason
+from academy.quizzes.schedules import placements
 
 LATE = timedelta(minutes=5)  # after the opening; from then on, an empty seat needs the staff
 AT_THE_DOOR = timedelta(minutes=10)  # for which a refusal does
+GRANT = "grant"  # the action whose form is a page of its own
 WRITING, WAITING, SUBMITTED, EXCUSED = GROUPS = ("writing", "waiting", "submitted", "excused")
 
 
@@ -22,7 +27,7 @@ WRITING, WAITING, SUBMITTED, EXCUSED = GROUPS = ("writing", "waiting", "submitte
 class Need:
     rank: int  # lower is more urgent
     text: str
-    action: str = ""  # a key of `student_actions.ACTIONS`
+    action: str = ""  # a key of `student_actions.ACTIONS`, or GRANT
     button: str = ""
 
 
@@ -42,6 +47,7 @@ class Row:
     left: str
     extra: str
     contact: str
+    grant_url: str = ""
 
     @property
     def order(self) -> tuple[bool, int, str]:
@@ -67,12 +73,22 @@ def build_row(seat: Seat, may: Access) -> Row:
         notes=" · ".join(text[0].lower() + text[1:] for text in texts[1:]),
         need=needs[0] if needs else None,
         has_button=action is not None and action(seat, may, None).is_offered,
+        grant_url=locate_grant(seat, may) if needs and needs[0].action == GRANT else "",
         answered=seat.answered,
         size=seat.size,
         left=describe_time_left(seat),
         extra=describe_extra_time(seat) if group in (WRITING, WAITING) else "",
         contact=describe_contact(seat),
     )
+
+
+def locate_grant(seat: Seat, may: Access) -> str:
+    schedule = seat.schedule
+    if not may_grant(may, schedule.school_class, schedule):
+        return ""
+    live = reverse("invigilation:live", args=[schedule.school_class_id, schedule.pk])
+    place = [schedule.school_class_id, seat.enrolment.pk]
+    return reverse("grants:student", args=place, query={"for": schedule.pk, "next": live})
 
 
 def describe_state(seat: Seat) -> tuple[str, str]:
@@ -113,6 +129,9 @@ def describe_wait(seat: Seat) -> str:
 def list_needs(seat: Seat) -> Iterator[Need]:
     refusal, lost = seat.refusal, seat.lost_minutes
     add_time = ("time", f"Add {lost} min") if lost else ()
+    if seat.guess:
+        label = seat.guess.invitation.name or "a student on the roster"
+        yield Need(-1, f"May be {label}, who has extra time", "match", "Confirm the match")
     if refusal and seat.may_enter and seat.at - refusal.at < AT_THE_DOOR:
         yield Need(0, describe_refusal(seat), "admit", "Admit")
     if seat.asked and (item := seat.asked[0].item):
@@ -121,12 +140,14 @@ def list_needs(seat: Seat) -> Iterator[Need]:
         yield Need(2, f"No contact for {format_span(seat.at - seat.contact_at)}", *add_time)
     elif lost:
         yield Need(2, f"Lost {lost} min", *add_time)
+    if owed := seat.owed_minutes:
+        yield Need(2, f"Ended without {owed} min of extra time", "reopen", "Reopen")
     if seat.displaced:
         answers = counted(len(seat.displaced), "answer")
         yield Need(3, f"{answers} from another device", "review", "Review")
     if is_absent(seat):
         text = "Missed" if seat.status is Status.MISSED else "Not begun"
-        yield Need(4, text, "make_up", "Set a make-up")
+        yield Need(4, text, GRANT, "Set a make-up")
     if seat.has_hidden_work:
         remedy = ("unexcuse", "Count it again") if seat.is_excused else ("lift", "Lift the mark")
         yield Need(5, "Later work does not count", *remedy)
@@ -178,11 +199,12 @@ def describe_time_left(seat: Seat) -> str:
 
 def describe_extra_time(seat: Seat) -> str:
     own_s, usual_s = seat.rules.time_limit_s, seat.schedule.time_limit_s
+    factor = (seat.override and seat.override.time_factor) or seat.enrolment.time_factor
+    is_stretched = factor and placements.measure_window_s(seat.schedule)
+    if factor and (is_stretched or (usual_s and own_s == int(usual_s * factor))):
+        return f"\N{MULTIPLICATION SIGN} {factor.normalize():f}"
     if not (own_s and usual_s and own_s > usual_s):
         return ""
-    factor = (seat.override and seat.override.time_factor) or seat.enrolment.time_factor
-    if factor and own_s == int(usual_s * factor):
-        return f"\N{MULTIPLICATION SIGN} {factor.normalize():f}"
     extra = timedelta(seconds=own_s - usual_s)
     return f"+ {format_span(extra)}" if extra >= MINUTE else ""
 

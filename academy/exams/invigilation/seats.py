@@ -1,5 +1,6 @@
 """Each student's standing with what happens in the room, from a fixed number of queries."""
 
+import math
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -7,6 +8,8 @@ from typing import Any
 from django.db.models import Count, Exists, Max, OuterRef, Q, QuerySet
 from django.utils.functional import cached_property
 
+from academy.classes import matching
+from academy.classes.matching import Guess
 from academy.classes.models import Membership, Role
 from academy.gradebook.standings import (
     Standing,
@@ -27,6 +30,7 @@ from academy.quizzes.models import (
     RoomEvent,
 )
 from academy.quizzes.rooms import codes, entry
+from academy.quizzes.schedules import placements
 from labs.queries import compile_once
 
 Kind = RoomEvent.Kind
@@ -48,6 +52,7 @@ class Seat(Standing):
     events: list[RoomEvent] = field(default_factory=list)
     asked: list[HelpRequest] = field(default_factory=list)  # and not answered yet
     displaced: list[Displaced] = field(default_factory=list)
+    guess: Guess | None = None  # at a line of the roster that would give them extra time
 
     @cached_property
     def ends_at(self) -> datetime | None:
@@ -111,6 +116,20 @@ class Seat(Standing):
         return round(short / MINUTE) if short >= MINUTE else 0
 
     @property
+    def owed_minutes(self) -> int:
+        """The extra time that came after the attempt had ended."""
+        attempt, schedule, own = self.attempt, self.schedule, self.override
+        has_factor = self.enrolment.time_factor or (own and own.time_factor)
+        if not (has_factor and attempt and attempt.is_over and attempt.deadline_at):
+            return 0
+        usual_s = schedule.time_limit_s or placements.measure_window_s(schedule)
+        had_extra = attempt.deadline_at - attempt.started_at > timedelta(seconds=usual_s)
+        if had_extra or attempt.continues_id or schedule.released_at or (own and own.closes_at):
+            return 0
+        deadline = self.rules.deadline(attempt.started_at) or attempt.deadline_at
+        return max(0, math.ceil((deadline - attempt.deadline_at) / MINUTE))
+
+    @property
     def code(self) -> str:
         return codes.derive_code(self.schedule, self.rules.opens_at, self.attempt)
 
@@ -129,7 +148,7 @@ def select_students(schedule: QuizSchedule) -> QuerySet[Membership]:
 def load_seats(schedule: QuizSchedule, students: QuerySet[Membership]) -> list[Seat]:
     standings = load_standings(schedule, students.select_related("user", "section"))
     seats = {standing.enrolment.user_id: Seat(**vars(standing)) for standing in standings}
-    for add in (add_progress, add_events, add_requests):
+    for add in (add_progress, add_events, add_requests, add_guesses):
         add(schedule, seats)
     return list(seats.values())
 
@@ -167,6 +186,14 @@ def add_events(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     by_attempt = {attempt.pk: seat for attempt, seat in moved.items()}
     for answer in displaced_answers.find(schedule, moved) if moved else ():
         by_attempt[answer.item.attempt_id].displaced.append(answer)
+
+
+def add_guesses(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
+    if schedule.time_limit_s or placements.measure_window_s(schedule):
+        lines = matching.select_unproven(schedule.school_class).exclude(time_factor=None)
+        for person, guesses in matching.guess_lines(schedule.school_class, lines).by_person.items():
+            if seat := seats.get(person.user_id):
+                seat.guess = guesses[0]
 
 
 def add_requests(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:

@@ -5,14 +5,15 @@ from typing import Any
 from django import forms
 
 from academy.audit.models import record
-from academy.exams.invigilation.seats import Kind, Seat
+from academy.classes import members
+from academy.exams.invigilation.seats import Kind, Seat, load_seats, select_students
 from academy.formats.plurals import counted
 from academy.help_requests import inbox, remarking
 from academy.help_requests.forms import ReplyForm
 from academy.quiz_management import extra_time
-from academy.quiz_management.actions import attempts, decisions, sittings
-from academy.quiz_management.actions.action import Action
-from academy.quizzes.attempts import lifecycle
+from academy.quiz_management.actions import attempts, decisions
+from academy.quiz_management.actions.action import NO_LONGER, Action
+from academy.quizzes.attempts import lifecycle, locks
 from academy.quizzes.marking import displaced_answers
 from academy.quizzes.pages import presentation
 from academy.quizzes.rooms import entry
@@ -110,6 +111,63 @@ class AddLostTime(attempts.AddTime):
         return suggested
 
 
+class ReopenForOwedTime(attempts.Reopen):
+    standing: Seat
+
+    def suggest(self) -> dict[str, Any]:
+        if minutes := self.standing.owed_minutes:
+            return {"minutes": minutes, "reason": "You are entitled to extra time."}
+        return super().suggest()
+
+
+class MatchForm(forms.Form):
+    line = forms.IntegerField(widget=forms.HiddenInput)
+    holder = forms.IntegerField(widget=forms.HiddenInput, required=False)
+    reopen = forms.BooleanField(required=False, initial=True)
+
+
+class RuleOutMatch(SeatAction):
+    key = "mismatch"
+    title = "This is somebody else"
+    form_class = MatchForm
+    template = "invigilation/match.html"
+    undo = "You can still match them under People."
+
+    def fits(self) -> bool:
+        return self.standing.guess is not None
+
+    def suggest(self) -> dict[str, Any]:
+        assert self.standing.guess
+        line = self.standing.guess.invitation
+        return {"line": line.pk, "holder": line.used_by_id}
+
+    def match(self, data: dict[str, Any], *, same: bool) -> None:
+        pair = (data["line"], self.standing.enrolment.pk)
+        if not members.match(self.schedule.school_class, [pair], same=same, holder=data["holder"]):
+            raise Refused(NO_LONGER)
+
+    def apply(self, data: dict[str, Any]) -> str:
+        self.match(data, same=False)
+        return f"{self.name} keeps the time of the class."
+
+
+class ConfirmMatch(RuleOutMatch):
+    key = "match"
+    title = "Confirm the match"
+    undo = "You can undo it under People."
+
+    def apply(self, data: dict[str, Any]) -> str:
+        school_class = members.lock_open(self.schedule.school_class_id)
+        locks.keep_rules(self.schedule.quiz, school_class)  # before the attempt, for a reopening
+        self.match(data, same=True)
+        [seat] = load_seats(self.schedule, select_students(self.schedule).filter(user=self.student))
+        done = f"{self.student} is {seat.enrolment.name}, and gets {seat.enrolment.accommodation}."
+        if not (data["reopen"] and seat.owed_minutes):
+            return done
+        reopening = ReopenForOwedTime(seat, self.may, self.actor)
+        return " ".join([done, reopening.apply(reopening.suggest()), reopening.warn()]).strip()
+
+
 class Admit(SeatAction):
     key = "admit"
     title = "Admit"
@@ -149,20 +207,18 @@ class WithdrawAdmission(SeatAction):
 
 
 IN_ORDER: tuple[type[Action], ...] = (
+    ConfirmMatch,
+    RuleOutMatch,
     Reply,
     Review,
     AddLostTime,
-    sittings.AllowExtraTime,
     Admit,
     WithdrawAdmission,
     attempts.End,
-    attempts.Reopen,
+    ReopenForOwedTime,
     attempts.GoBack,
     attempts.Exclude,
     attempts.Include,
-    sittings.SetMakeUp,
-    sittings.CancelMakeUp,
-    decisions.Excuse,
     decisions.LiftExcuse,
     decisions.LiftMark,
 )

@@ -63,12 +63,18 @@ def include_ask_dialog(context: template.Context, attempt: Attempt | None = None
 
 @register.simple_tag(takes_context=True)
 def count_open_requests(context: template.Context, school_class: SchoolClass) -> int:
-    """An assistant's own sections, as in the inbox."""
+    """An assistant's own sections, without what was passed on."""
     if not inbox.select_open(school_class).exists():
         return 0
     filters = section_filter.list_filters(school_class, context["request"].user)
     section = section_filter.find_filter(filters, inbox.choose_default_section(context["may"]))
-    return inbox.select_open(school_class, section).count()
+    waiting = inbox.select_open(school_class, section)
+    return (waiting if context["may"].manage else waiting.filter(passed_on_at=None)).count()
+
+
+@register.simple_tag
+def count_passed_on(school_class: SchoolClass) -> int:
+    return inbox.select_open(school_class).exclude(passed_on_at=None).count()
 
 
 @register.simple_tag(takes_context=True)

@@ -9,7 +9,6 @@ from academy.classes.access import Access
 from academy.classes.models import SchoolClass
 from academy.planning import lesson_weeks, reach
 from academy.planning.catalogue import TASKS
-from academy.planning.catching_up import list_late_joiners
 from academy.planning.models import Plan
 from academy.planning.terms import GRADED, Entry, Term, TermWeek, date_weeks, load_term
 from labs import clock
@@ -86,11 +85,6 @@ def week_of(school_class: SchoolClass) -> str:
 
 
 register.simple_tag(load_term)
-
-
-@register.inclusion_tag("planning/parts/late_joiners.html")
-def show_late_joiners(term: Term) -> dict[str, Any]:
-    return {"class": term.school_class, "students": list_late_joiners(term)}
 
 
 @register.inclusion_tag("planning/parts/nearby_weeks.html")

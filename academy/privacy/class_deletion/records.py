@@ -52,6 +52,7 @@ MAIL_SUBJECTS = {
     Message.Kind.RECEIPT: "quizzes.Attempt",
     Message.Kind.RELEASE: "quizzes.QuizSchedule",
     Message.Kind.REPLY: "classes.SchoolClass",
+    Message.Kind.APPLICANTS: "classes.SchoolClass",
 }
 
 

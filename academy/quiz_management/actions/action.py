@@ -132,9 +132,6 @@ class Action:
         cell_values.lock_enrolment(self.schedule.school_class_id, self.student.pk)
         if decision is None or not standings.load_decisions(pk=decision.pk):
             raise Refused(NO_LONGER)
-        self.decide_cell(cell_values.State.LIFTED, reason)
-        return f"The {cautions.name_decision(decision)} of {self.name} is lifted."
-
-    def decide_cell(self, state: str, reason: str) -> None:
-        column = cell_values.add_schedule(self.schedule)
+        column, state = cell_values.add_schedule(self.schedule), cell_values.State.LIFTED
         cell_values.record_decision(column, self.student, state, actor=self.actor, reason=reason)
+        return f"The {cautions.name_decision(decision)} of {self.name} is lifted."

@@ -4,32 +4,12 @@ from typing import Any
 
 from django import forms
 
-from academy.gradebook import cautions, cell_values
 from academy.quiz_management.actions.action import Action
 from academy.quiz_management.fields import ReasonField
 
 
 class DecisionForm(forms.Form):
     reason = ReasonField(help_text="The student can read it in the gradebook.")
-
-
-class Excuse(Action):
-    key = "excuse"
-    title = "Excuse"
-    form_class = DecisionForm
-    hint = "The student's grade is calculated without this assessment."
-    undo = "You can count it again."
-
-    def fits(self) -> bool:
-        return not self.standing.is_excused
-
-    def warn(self) -> str:
-        decision = self.standing.decision
-        return f"This replaces the {cautions.name_decision(decision)}." if decision else ""
-
-    def apply(self, data: dict[str, Any]) -> str:
-        self.decide_cell(cell_values.State.EXEMPT, data["reason"])
-        return f"{self.name} is excused."
 
 
 class LiftExcuse(Action):

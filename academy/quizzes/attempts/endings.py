@@ -105,13 +105,13 @@ def handed_in(attempt: Attempt, items: list[AttemptItem], at: datetime) -> Endin
 
 
 def timed_out(attempt: Attempt, items: list[AttemptItem], rules: Policy) -> Ending:
-    """Rules that were tightened meanwhile do not put the end before answers that had arrived. Only
-    for attempts with a deadline.
+    """Rules that were tightened meanwhile do not put the end before the beginning, nor before
+    answers that had arrived. Only for attempts with a deadline.
     """
     deadline, grace = rules.deadline(attempt.started_at), timedelta(seconds=rules.grace_s)
     assert deadline is not None
     arrived = max((item.drafted_at for item in items if item.drafted_at), default=deadline)
-    end = arrived if arrived > deadline + grace else deadline
+    end = max(arrived if arrived > deadline + grace else deadline, attempt.started_at)
     why = EndReason.CLOSED if deadline == rules.closes_at else EndReason.TIME
     return Ending(attempt=attempt, items=items, why=why, at=end, until=end + grace, rules=rules)
 

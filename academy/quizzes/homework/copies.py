@@ -8,7 +8,7 @@ regrade has marked the old one. The best attempt counts, so no result or edit lo
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from decimal import Decimal
 from functools import cached_property
 from itertools import groupby
@@ -35,7 +35,7 @@ from academy.quizzes.models import (
     State,
 )
 from academy.quizzes.models.attempts import HALVED
-from academy.quizzes.schedules import layouts, policy
+from academy.quizzes.schedules import late_penalty, layouts, policy
 from academy.quizzes.schedules.policy import Policy
 from labs import runs
 from labs.models import Run
@@ -136,7 +136,7 @@ def select_counting(copy: Copy, rules: Policy, results: Iterable[Result]) -> Ite
     excluded = [one.submitted_at for one in copy.attempts if one.state == State.VOIDED]
     for result in results:
         if (
-            not rules.goes_on(result.at - timedelta(seconds=rules.grace_s))
+            not rules.takes_work_from(result.at)
             or any(at and result.at <= at for at in excluded)
             or (result.mark is None and result.at < set_at)
         ):
@@ -156,7 +156,7 @@ def cap_at_closing(rules: Policy, at: datetime) -> datetime:
 
 def classify_lateness(rules: Policy, at: datetime) -> tuple[bool, Decimal]:
     at = cap_at_closing(rules, at)
-    return at > (rules.due_at or at), rules.credit(Attempt(submitted_at=at))
+    return late_penalty.is_late(at, rules.due_at or at), rules.credit(Attempt(submitted_at=at))
 
 
 def store_best(copy: Copy, rules: Policy, results: Sequence[Result]) -> bool:

@@ -110,7 +110,6 @@ def follow_adoption(user: Any, **signal: Any) -> None:
 
 
 def follow_placement(school_class: Any, user_ids: Collection[int], **signal: Any) -> None:
-    """Receives `rules_changed`. Another section may still be open."""
-    homework = school_class.quiz_schedules.filter(is_homework=True, ungraded_at=None)
-    if homework.exclude(section_dates=None).exists():
+    """Receives `rules_changed`. Another section or extra days may make more results count."""
+    if school_class.quiz_schedules.filter(is_homework=True, ungraded_at=None).exists():
         collect_results.enqueue_all([Job(key=f"{user} ", user_id=user) for user in user_ids])

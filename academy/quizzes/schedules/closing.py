@@ -9,21 +9,35 @@ from datetime import datetime
 from django.db.models import BooleanField, F, Func, QuerySet, Value
 
 from academy.quizzes.models import QuizSchedule
+from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
 
 ATTEMPTS = """
 FROM quizzes_attempt
 WHERE quiz_id = s.quiz_id AND school_class_id = s.school_class_id AND state <> 'voided'
 """
-LONGEST_EXTRA_S = """
-floor(greatest(
-    s.time_limit_s,
-    (SELECT max(time_factor) * s.time_limit_s FROM classes_membership
+# The time limit, or else the longest of the short windows (`placements.measure_window_s`).
+USUAL_S = f"""
+coalesce(s.time_limit_s, (
+    SELECT max(seconds) FROM (
+        SELECT extract(epoch FROM coalesce(s.due_at, s.closes_at) - s.opens_at) AS seconds
+        UNION ALL SELECT extract(epoch FROM coalesce(due_at, closes_at) - opens_at)
+        FROM quizzes_sectiondates WHERE schedule_id = s.id
+    ) windows WHERE seconds <= {TIME_LIMIT_S_MAX}
+))
+"""  # noqa: S608 - built of constants
+LONGEST_EXTRA_S = f"""
+CASE WHEN s.is_homework THEN (
+    SELECT max(extra_days) * 86400 FROM classes_membership
+    WHERE school_class_id = s.school_class_id AND extra_days > 0 AND dropped_at IS NULL
+) ELSE (SELECT floor(greatest(
+    usual.seconds,
+    (SELECT max(time_factor) * usual.seconds FROM classes_membership
      WHERE school_class_id = s.school_class_id AND time_factor IS NOT NULL AND dropped_at IS NULL),
-    (SELECT max(coalesce(newest.time_limit_s, s.time_limit_s) * coalesce(newest.factor, 1))
+    (SELECT max(coalesce(newest.time_limit_s, usual.seconds) * coalesce(newest.factor, 1))
      FROM (SELECT DISTINCT ON (user_id) time_limit_s, time_factor AS factor
            FROM quizzes_policyoverride WHERE schedule_id = s.id ORDER BY user_id, id DESC) newest)
-))::integer - s.time_limit_s
-"""
+) - usual.seconds)::integer FROM (SELECT {USUAL_S} AS seconds) usual) END
+"""  # noqa: S608 - built of constants
 # Of the schedule `s`, and infinite without a closing. Attempts are only read after the closing,
 # because an autosave can run this.
 ENDS_AT = f"""

@@ -9,6 +9,7 @@ from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from zoneinfo import ZoneInfo
 
+MINUTE = timedelta(minutes=1)
 Step = tuple[Decimal, Decimal]  # how late, and the share that is kept
 CutOff = tuple[datetime, Decimal]  # until when, and the share that is kept
 
@@ -29,7 +30,12 @@ def end_at_closing(limits: Sequence[CutOff], closes_at: datetime | None) -> list
     return list(limits)
 
 
+def is_late(at: datetime, until: datetime) -> bool:
+    """Dates are shown to the minute, so all of the minute that is shown is in time."""
+    return at >= until.replace(second=0, microsecond=0) + MINUTE
+
+
 def credit(submitted_at: datetime, due_at: datetime, limits: Sequence[CutOff]) -> Decimal:
-    if submitted_at <= due_at or not limits:
+    if not (limits and is_late(submitted_at, due_at)):
         return Decimal(1)
-    return next((share for until, share in limits if submitted_at <= until), Decimal(0))
+    return next((share for until, share in limits if not is_late(submitted_at, until)), Decimal(0))

@@ -5,11 +5,12 @@ accommodation. `policy` lays a student's override for the one quiz over the resu
 import copy
 from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
+from zoneinfo import ZoneInfo
 
-from academy.formats.plurals import counted
 from academy.quizzes.models import QuizSchedule
+from academy.quizzes.models.schedules import TIME_LIMIT_S_MAX
 from academy.quizzes.schedules.closing import ENDS_AT
 from labs.queries import fetch_rows
 from lessons.access.snapshots import read_once
@@ -19,13 +20,14 @@ DATES = ("opens_at", "due_at", "closes_at")
 PLACEMENTS = f"""
 WITH shared AS MATERIALIZED (
 SELECT s.id, s.quiz_id, s.school_class_id,
+       (SELECT time_zone FROM classes_schoolclass WHERE id = s.school_class_id),
        CASE WHEN s.results <> 'release' AND NOT s.is_homework
             THEN nullif({ENDS_AT}, 'infinity') - s.closes_at - s.grace_s * interval '1 second'
        END AS end_delay
 FROM quizzes_quizschedule s
 WHERE s.id = {{schedules}}
 )
-SELECT s.id, {{users}}, m.time_factor, m.extra_attempts,
+SELECT s.id, {{users}}, m.time_factor, m.extra_attempts, m.extra_days, s.time_zone,
        own.id IS NOT NULL, own.opens_at, own.due_at, own.closes_at, s.end_delay,
        (SELECT kept_parts FROM quizzes_attempt
         WHERE user_id = m.user_id AND quiz_id = s.quiz_id AND school_class_id = s.school_class_id
@@ -46,6 +48,8 @@ class Placement:
 
     time_factor: Decimal | None = None
     extra_attempts: int = 0
+    extra_days: int = 0
+    time_zone: str = "UTC"  # of the class, whose calendar counts those days
     has_dates: bool = False  # the student's section has these three
     opens_at: datetime | None = None
     due_at: datetime | None = None
@@ -56,7 +60,7 @@ class Placement:
 
     def applied(self, schedule: QuizSchedule) -> QuizSchedule:
         """The schedule as it is for this student. It must not be saved."""
-        if not (self.has_dates or self.time_factor or self.extra_attempts):
+        if not (self.has_dates or self.time_factor or self.extra_attempts or self.extra_days):
             return schedule
         own = copy.copy(schedule)
         for name in DATES if self.has_dates else ():
@@ -65,26 +69,36 @@ class Placement:
             own.time_limit_s = int(own.time_limit_s * self.time_factor)
         if own.attempts_max:
             own.attempts_max += self.extra_attempts
+        for name in ("due_at", "closes_at") if own.is_homework and self.extra_days else ():
+            if at := getattr(own, name):
+                local = at.astimezone(ZoneInfo(self.time_zone)) + timedelta(days=self.extra_days)
+                setattr(own, name, local.astimezone(UTC))
         return own
 
-    def reason(self, schedule: QuizSchedule) -> str:
-        """Why the student's rules differ from the class's; "" if they do not."""
-        granted = accommodation(
-            self.time_factor if schedule.time_limit_s else None,
-            self.extra_attempts if schedule.attempts_max else 0,
+    def explain(self, placed: QuizSchedule) -> str:
+        """Why the student's rules differ from the class's; "" if they do not. The accommodation is
+        not spelt out, because a guessed member may not read it.
+        """
+        is_accommodated = (
+            self.extra_days
+            if placed.is_homework
+            else (self.time_factor and (placed.time_limit_s or measure_window_s(placed)))
+            or (self.extra_attempts and placed.attempts_max)
         )
         said = ["The section has its own dates."] if self.has_dates else []
-        return " ".join(said + ([f"An accommodation gives {granted}."] if granted else []))
+        return " ".join(said + (["An accommodation applies."] if is_accommodated else []))
 
 
 USUAL = Placement()
 
 
-def accommodation(time_factor: Decimal | None, extra_attempts: int) -> str:
-    """In words, such as "1.5 times the time and 1 extra attempt"."""
-    time = f"{time_factor.normalize():f} times the time" if time_factor else ""
-    attempts = counted(extra_attempts, "extra attempt") if extra_attempts else ""
-    return " and ".join(filter(None, (time, attempts)))
+def measure_window_s(placed: QuizSchedule) -> int:
+    """How long an exam without a time limit is open, if that is short enough to act as one."""
+    ends_at = placed.due_at or placed.closes_at
+    if placed.is_homework or placed.time_limit_s or not (placed.opens_at and ends_at):
+        return 0
+    window_s = int(ends_at.timestamp() - placed.opens_at.timestamp())
+    return window_s if window_s <= TIME_LIMIT_S_MAX else 0
 
 
 def of(
@@ -112,7 +126,7 @@ def fetch_placements(
     values = [parameter]
     if users is not None:
         sql, values = f"{sql} WHERE m.user_id = ANY(%s)", [*values, list(users)]
-    rows = fetch_rows(f"{sql} GROUP BY 1, 3, 4, 5, 6, 7, 8, 9, 10", given=values)
+    rows = fetch_rows(f"{sql} GROUP BY 1, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12", given=values)
     groups = ((schedule, alike, Placement(*rest)) for schedule, alike, *rest in rows)
     return {(schedule, user): shared for schedule, alike, shared in groups for user in alike}
 

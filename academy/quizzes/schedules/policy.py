@@ -28,6 +28,7 @@ from lessons.access.snapshots import is_in_snapshot, read_once
 
 ALL = Decimal(1)
 NOTHING = Decimal(0)
+CLOSING_MINUTE_S = 60  # homework that closes at 23:59 has no timer, so it takes all of that minute
 # Of a result. "paper" is the questions with the student's answers, and "score" the points of each.
 # "feedback" includes the reasons of regrades.
 PARTS = ("paper", "total", "score", "feedback", "key")
@@ -88,6 +89,10 @@ class Policy:
 
     def goes_on(self, at: datetime) -> bool:
         return self.closes_at is None or at < max(self.closes_at, self.reopened_until or at)
+
+    def takes_work_from(self, at: datetime) -> bool:
+        """Whether a result of homework from that moment counts, with the grace period."""
+        return self.goes_on(at - timedelta(seconds=self.grace_s))
 
     def is_over(self, started_at: datetime, at: datetime) -> bool:
         """Whether nothing counts any more in an attempt begun then: its deadline and the grace
@@ -152,7 +157,10 @@ def of_schedule(
     """For the rules of a student, ask `for_user`, `of_students` or `of_quizzes`."""
     placed = placement.applied(schedule)
     limit_s = time_limit(schedule, placed, override)
-    due_at, closes_at = find_end_dates(schedule, placed, override, limit_s)
+    factor = max(placement.time_factor or 1, getattr(override, "time_factor", None) or 1)
+    due_at, closes_at = find_end_dates(
+        placed, override, count_extra_s(schedule, placed, limit_s, factor)
+    )
     delay = placement.end_delay
     return Policy(
         mode=schedule.mode,
@@ -160,7 +168,7 @@ def of_schedule(
         due_at=due_at,
         closes_at=closes_at,
         time_limit_s=limit_s,
-        grace_s=schedule.grace_s,
+        grace_s=max(schedule.grace_s, CLOSING_MINUTE_S * schedule.is_homework),
         attempts_max=None if schedule.is_homework else chosen("attempts_max", placed, override),
         aggregate=schedule.aggregate,
         shuffle=schedule.shuffle,
@@ -175,7 +183,7 @@ def of_schedule(
         results="" if schedule.is_homework else schedule.timing,
         released_at=schedule.released_at,
         marks_released_at=schedule.marks_released_at,
-        reason=f"{placement.reason(schedule)} {override.reason if override else ''}".strip(),
+        reason=f"{placement.explain(placed)} {override.reason if override else ''}".strip(),
         has_section_dates=placement.has_dates,
         ends_at=None
         if delay is None
@@ -186,17 +194,23 @@ def of_schedule(
     )
 
 
+def count_extra_s(
+    schedule: QuizSchedule, placed: QuizSchedule, limit_s: int | None, factor: Decimal | int
+) -> int:
+    """By how much a student's time exceeds the class's time limit, or else its short window."""
+    if limit_s and schedule.time_limit_s:
+        return max(0, limit_s - schedule.time_limit_s)
+    return int(placements.measure_window_s(placed) * (factor - 1)) if factor > 1 else 0
+
+
 def find_end_dates(
-    schedule: QuizSchedule,
-    placed: QuizSchedule,
-    override: PolicyOverride | None,
-    limit_s: int | None,
+    placed: QuizSchedule, override: PolicyOverride | None, extra_s: int
 ) -> tuple[datetime | None, datetime | None]:
     """A student's due and closing times. Extra time moves those of the class or the section. It
     does not move a date that an instructor has chosen for this student.
     """
-    if limit_s and schedule.time_limit_s:
-        placed, extra_s = copy(placed), max(0, limit_s - schedule.time_limit_s)
+    if extra_s:
+        placed = copy(placed)
         placed.due_at = postpone(placed.due_at, extra_s)
         placed.closes_at = postpone(placed.closes_at, extra_s)
     due_at, closes_at = chosen("due_at", placed, override), chosen("closes_at", placed, override)

@@ -9,9 +9,9 @@ from django.db.models import Q
 
 from academy.classes import matching, names
 from academy.classes.models import Role, SchoolClass
-from academy.quizzes.models import PolicyOverride, QuizSchedule
+from academy.quizzes.models import QuizSchedule
 from academy.quizzes.models.schedules import Results
-from academy.quizzes.schedules import closing
+from academy.quizzes.schedules import closing, placements
 from academy.tables.notes import listed
 from lessons.content import course_files
 from lessons.item_bank import twins
@@ -111,19 +111,9 @@ def accommodations_unmatched(school_class: SchoolClass) -> str:
 
 def accommodation_waits(schedule: QuizSchedule, at: datetime) -> str:
     is_closed = schedule.closes_at is not None and schedule.closes_at <= at
-    if is_closed or not schedule.time_limit_s:
+    if is_closed or not (schedule.time_limit_s or placements.measure_window_s(schedule)):
         return ""
     return accommodations_unmatched(schedule.school_class)
-
-
-def newest_overrides(schedule: QuizSchedule) -> dict[int, PolicyOverride]:
-    """The row that counts of each student who has one, by user."""
-    rows = (
-        PolicyOverride.objects.filter(schedule=schedule)
-        .select_related("user", "actor")
-        .order_by("pk")
-    )
-    return {one.user_id: one for one in rows}
 
 
 def key_in_one_place(schedule: QuizSchedule, at: datetime) -> str:

@@ -144,7 +144,7 @@ def list_open_homework(user: Any, quiz_name: str = "") -> list[QuizSchedule]:
     ]
     rules = policy.of_quizzes(own, user.pk) if own else {}
     at = policy.now() if own else None
-    return [schedule for schedule in own if at and rules[schedule.pk].goes_on(at)]
+    return [schedule for schedule in own if at and rules[schedule.pk].takes_work_from(at)]
 
 
 def is_mere_practice(attempt: Attempt) -> bool:

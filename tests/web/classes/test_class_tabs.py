@@ -33,7 +33,7 @@ STAFF_PAGES = {
     "People": ["Members", "Announcements", "Inbox"],
 }
 INSTRUCTOR_PAGES = STAFF_PAGES | {
-    "People": ["Members", "Sections", "Accommodations", "Announcements", "Inbox"],
+    "People": ["Members", "Sections", "Exceptions", "Announcements", "Inbox"],
     "Settings": ["General", "LMS", "Copy for next term"],
 }
 STUDENT_PAGES = {"Overview": [], "Grades": [], "Gallery": [], "Announcements": [], "Inbox": []}

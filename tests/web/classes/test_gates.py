@@ -8,10 +8,9 @@ from academy.classes import gates, members
 from academy.classes.access import Access
 from academy.classes.models import Membership, Role
 from academy.exams.invigilation.student_actions import ACTIONS
-from academy.gradebook import standings
+from academy.gradebook import cell_values, standings
 from academy.quiz_management.actions.action import OWN_WORK
-from academy.quiz_management.actions.decisions import Excuse
-from academy.quiz_management.actions.sittings import ChangeRules, RemoveRules
+from academy.quiz_management.actions.decisions import LiftExcuse
 from lessons.publishing import revisions
 from tests.quiz_source import VOTES, quiz_of
 from tests.rule_cases import set_exam
@@ -70,17 +69,19 @@ def test_each_gate_requires_what_its_name_says(
 
 def test_an_action_checks_its_right_whatever_its_caller_says(exam, person, alice, bob):
     standing, stranger = standings.load_standing(exam, alice), person("charlie")
-    for kind in (*ACTIONS.values(), ChangeRules, RemoveRules):
+    for kind in ACTIONS.values():
         for actor in (stranger, alice) if kind.is_for_assistants else (stranger, alice, bob):
             with pytest.raises(PermissionDenied):
                 kind(standing, EVERYTHING, actor).carry_out()
 
 
 def test_nobody_decides_about_their_own_work(exam, alice, instructor):
-    def excuse(student):
-        standing = standings.load_standing(exam, student)
-        return Excuse(standing, EVERYTHING, instructor, {"reason": "Ill."})
+    cell_values.record_decision(exam.column, alice, "exempt", actor=instructor, reason="Ill.")
 
-    own = excuse(instructor)
+    def lift(student):
+        standing = standings.load_standing(exam, student)
+        return LiftExcuse(standing, EVERYTHING, instructor, {"reason": "Ill."})
+
+    own = lift(instructor)
     assert not own.carry_out() and own.form.non_field_errors() == [OWN_WORK]
-    assert excuse(alice).carry_out().startswith("alice is excused.")
+    assert lift(alice).carry_out().startswith("alice is no longer excused.")

@@ -279,3 +279,16 @@ def test_requests_cost_a_lesson_one_query(hers):
     for text in "abc":
         ask(hers, text=text)
     assert count_queries() == before + 1
+
+
+def test_an_assistant_grants_a_date_from_a_request_or_passes_it_on(
+    hers, ines, as_user, assistant, school, alice
+):
+    url, overview, tara = ask(hers), f"/classes/{school.pk}/", as_user(assistant)
+    assert f"/exceptions/{alice.memberships.get().pk}/" in tara.get(url).text
+    assert hers.post(url, {"pass_on": ""}).status_code == 403
+    assert "passed on to you" not in ines.get(overview).text
+    tara.post(url, {"pass_on": ""})
+    assert "1 passed on to you" in ines.get(overview).text
+    assert "from students to answer" not in tara.get(overview).text
+    assert "passed this on to the instructors" in hers.get(f"{overview}asked/").text

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 from allauth.socialaccount.models import SocialAccount
+from bs4 import BeautifulSoup
 
 from academy.classes import join_requests, matching, members, roster, roster_import
 from academy.classes.models import JoinMethod, JoinRequest, Membership, Role, SchoolClass
@@ -30,7 +31,7 @@ pytestmark = pytest.mark.django_db
 ROSTER = "username,name,email,student number\nmia,Mia Meier,m.meier@school.example,0012345\n"
 OTTO = "otto,Otto Lang,o.lang@school.example,0012346\n"
 DETAILS = re.compile("Meier|m\\.meier@|0012345")
-CLAIMED = "1 place on the roster may have gone to the wrong account"
+CLAIMED = "1 place on the roster with a conflict between accounts"
 HOUR = datetime.timedelta(hours=1)
 
 
@@ -142,7 +143,7 @@ def test_a_user_name_gets_nothing_of_the_line_that_lists_it(school, person, as_u
 def test_an_instructor_confirms_an_equal_user_name_and_later_rosters_follow(school, person):
     enrolment = enter_code(school, person("Mia"))
     upload(school)
-    [guess] = matching.likely(matching.guesses(school))
+    [guess] = matching.guess_lines(school).undisputed
     assert guess.why == "has the same user name"
     members.match(school, [(guess.invitation.pk, enrolment.pk)])
     assert upload(school, ROSTER.replace("Mia Meier", "Mia Bly"))["renames"] == 1
@@ -230,18 +231,56 @@ def test_one_click_lets_in_all_who_were_shown_and_confirms_their_guesses(school,
     assert "3 people are waiting for a place" in read(ines.get(f"/classes/{school.pk}/"))
     enter_code(school, person("ute"))
     let_in(ines, school, pair)
-    assert list_students(school) == {"mia": "Mia Meier", "ol": "Otto Lang", "ute.berg": ""}
+    assert list_students(school) == {"mia": "Mia Meier", "ol": "Otto Lang", "ute.berg": "Ute Berg"}
     assert [one.user.username for one in JoinRequest.objects.all()] == ["ute"]
 
 
-def test_a_line_that_two_people_claim_is_confirmed_only_singly(school, ines, person):
+def test_two_claims_are_a_conflict_with_both_addresses(school, ines, person):
     upload(school)
-    enter_code(school, person("mia"))
-    real = enter_code(school, person("mm", email="m.meier@school.example"))
-    assert re.fullmatch(r"(\d+:0 ){2}", find_button(ines, school, "Let in all"))
-    let_in(ines, school, f"{real.pk}:{school.invitations.get().pk}")
+    enter_code(school, person("mia", email="evil@example.org"))
+    enter_code(school, person("mm", email="m.meier@school.example"))
+    said = read(ines.get(f"/classes/{school.pk}/"))
+    assert CLAIMED in said and "Let in all" not in said
+    assert "evil@example.org, has the same user name" in said
+    assert "m.meier@school.example, gave the same address" in said
+    ines.post(*find_claim(ines, school, "mm"))
     ines.post(f"/classes/{school.pk}/waiting/{JoinRequest.objects.get().pk}/decline/")
     assert (list_students(school), JoinRequest.objects.count()) == ({"mm": "Mia Meier"}, 0)
+    assert CLAIMED not in read(ines.get(f"/classes/{school.pk}/"))
+
+
+def test_let_in_all_leaves_out_strangers_and_addresses_that_contradict(school, ines, person):
+    upload(school, ROSTER + OTTO)
+    for user in (person("mia", email="evil@example.org"), person("otto"), person("nobody")):
+        enter_code(school, user)
+    assert "The roster has another address" in read(ines.get(f"/classes/{school.pk}/"))
+    let_in(ines, school, find_button(ines, school, "Let in all"))
+    assert list_students(school) == {"otto": "Otto Lang"}
+
+
+def test_a_declined_student_is_told_and_is_only_let_in_singly(school, ines, as_user, person):
+    upload(school, ROSTER + OTTO)
+    request = enter_code(school, person("mia"))
+    ines.post(f"/classes/{school.pk}/waiting/{request.pk}/decline/")
+    hers = as_user(request.user)
+    assert "Systems has declined your request" in hers.get("/classes/").text
+    enter_code(school, request.user)
+    hers.post(f"/classes/{school.pk}/waiting/withdraw/")
+    for user in (request.user, person("otto")):
+        enter_code(school, user)
+    let_in(ines, school, find_button(ines, school, "Let in all"))
+    join_requests.open_door(school)
+    assert not join_requests.let_in_from_room(school, enter_code(school, request.user).user)
+    assert list_students(school) == {"otto": "Otto Lang"}
+    let_in(ines, school, find_button(ines, school, "Let in as Mia Meier"))
+    assert "declined" not in hers.get("/classes/").text and "mia" in list_students(school)
+
+
+def test_a_guess_about_a_member_shows_the_accounts_own_address(school, ines, person):
+    enter_code(school, person("mia", email="evil@example.org"))
+    upload(school)
+    said = read(ines.get(f"/classes/{school.pk}/people/"))
+    assert "the same as Mia Meier ? evil@example.org, joined" in said
 
 
 def test_an_open_door_lets_in_for_an_hour_and_binds_no_line(school, as_user, person, alice, bob):
@@ -332,10 +371,63 @@ def impostor(school, link, ines, person):
     return request.user
 
 
-def find_claim(client, school):
-    return re.search(
-        r'action="([^"]*/claims/\d+/)"', client.get(f"/classes/{school.pk}/people/").text
-    )[1]
+def find_claim(client, school, name=""):
+    """The address and the fields of the button that gives a disputed place to this account."""
+    page = BeautifulSoup(client.get(f"/classes/{school.pk}/people/").text, "html.parser")
+    form = page.select_one(f"[aria-labelledby=conflicts] form:-soup-contains('Give it to {name}')")
+    return form["action"], {field["name"]: field["value"] for field in form.select("input")}
+
+
+def read_everything(client, user, school):
+    """All that the class's pages and the data export tell this account."""
+    paths = ["/", "/classes/", "/quizzes/", "/calendar/", "/quizzes/check-9-1/"]
+    paths += [f"/classes/{school.pk}/{path}" for path in ("", "marks/", "asked/", "gallery/")]
+    paths += [f"/classes/{school.pk}/marks/{column.pk}/" for column in school.columns.all()]
+    joined = client.post("/classes/join/", {"code": school.join_code}, follow=True)
+    return " ".join([*(read(one) for one in (joined, *map(client.get, paths))), export_text(user)])
+
+
+@pytest.mark.parametrize("end", ["unmatch", "remove", "claim"])
+def test_a_guessed_member_never_reads_the_line(
+    school, impostor, ines, set_quiz, as_user, person, end
+):
+    secrets = re.compile(f"{DETAILS.pattern}|Bly|Night|7654|2\\.00|2\\.25|times the time")
+    lifecycle.begin(impostor, set_quiz(time_limit_s=600).quiz, school)
+    upload(school, "username,name,student number,section\nmia,Mia Bly,7654,Night")
+    members.set_details(enrolment := impostor.memberships.get(), {"time_factor": Decimal("2.25")})
+    assert "7654" in ines.get(f"/classes/{school.pk}/people/").text
+    assert not secrets.findall(read_everything(client := as_user(impostor), impostor, school))
+    if end == "claim":
+        enter_code(school, person("mm", email="m.meier@school.example"))
+        assert CLAIMED in read(ines.get(f"/classes/{school.pk}/"))
+        ines.post(*find_claim(ines, school))
+        owner = Membership.objects.get(user__username="mm")
+        assert (owner.name, owner.student_number, owner.time_factor) == ("Mia Bly", "7654", 2.25)
+    else:
+        ines.post(f"/classes/{school.pk}/members/{enrolment.pk}/", {"do": end})
+    assert not secrets.findall(read_everything(client, impostor, school))
+    assert (Membership.with_dropped.get(user=impostor).time_factor is None) == (end != "remove")
+
+
+@pytest.mark.parametrize("proof", ["new link", "LMS"])
+def test_a_guessed_member_reads_the_line_after_proof(school, impostor, ines, as_user, proof):
+    if proof == "LMS":
+        number = SimpleNamespace(student_number="0012345")
+        lms_enrolment.keep_student_number(school, impostor, number)
+    else:
+        sent = {"invitation": school.invitations.get().pk}
+        made = ines.post(f"/classes/{school.pk}/invitations/links/", sent).text
+        as_user(impostor).post(re.search(r"/classes/invited/[\w-]+/", made)[0])
+    said = read(as_user(impostor).get(f"/classes/{school.pk}/"))
+    assert "Your student number is 0012345. You get 2 times the time." in said
+
+
+def test_a_stale_button_takes_no_place_from_its_new_holder(school, link, ines, person):
+    requests = [enter_code(school, person(name)) for name in ("mia", "mia.meier")]
+    claims = [find_claim(ines, school, request.user.username) for request in requests]
+    for claim in claims:
+        ines.post(*claim)
+    assert list_students(school) == {"mia": "Mia Meier", "mia.meier": ""}
 
 
 @pytest.mark.parametrize("proof", ["link", "single sign-on", "LMS"])
@@ -353,7 +445,7 @@ def test_the_owner_of_a_guessed_line_gets_in_and_one_click_gives_it_to_her(
         enter_code(school, owner)
     assert list_students(school) == {"mia": "Mia Meier", "mm": ""}
     assert members.invitation(link) is None and CLAIMED in read(ines.get(f"/classes/{school.pk}/"))
-    ines.post(find_claim(ines, school), {"do": "give"})
+    ines.post(*find_claim(ines, school))
     assert list_students(school) == {"mia": "", "mm": "Mia Meier"}
     details = school.memberships.filter(role=Role.STUDENT).values_list(
         "student_number", "time_factor"
@@ -369,14 +461,14 @@ def test_only_an_instructor_settles_a_claim_and_may_turn_it_down_for_good(
 ):
     members.set_role(members.enrol(school, alice, JoinMethod.CODE)[0], Role.ASSISTANT)
     claimant = enter_code(school, signed_on("mm", "mia@school.example"))
-    address, give = find_claim(ines, school), {"do": "give"}
+    address, give = find_claim(ines, school)
     assert [as_user(one).post(address, give).status_code for one in (alice, claimant.user)] == [
         403
     ] * 2
     ines.post(address.replace(f"/{school.pk}/", f"/{taught(name='Other').pk}/", 1), give)
-    ines.post(address)
+    ines.post(address, give | {"do": "no"})
     matching.arrived(claimant)
-    assert "settled in the meantime" in ines.post(address, give, follow=True).text
+    assert "in the meantime" in ines.post(address, give, follow=True).text
     assert list_students(school) == {"mia": "Mia Meier", "mm": ""}
 
 
@@ -424,7 +516,7 @@ def test_imported_marks_wait_until_an_equal_user_name_is_decided(school, person,
 def test_the_schools_marks_follow_a_line_to_its_owner(school, link, impostor, ines, alice):
     add_marked_column(school, "Essay", {})
     owner = members.join_by_link(alice, link)[0]
-    ines.post(find_claim(ines, school), {"do": "give"})
+    ines.post(*find_claim(ines, school))
     plan = csv_files.plan_import(school, b"username,student number,Essay\nmia,0012345,15")
     assert [mark.enrolment for mark in plan.marks] == [owner]
 
@@ -432,7 +524,7 @@ def test_the_schools_marks_follow_a_line_to_its_owner(school, link, impostor, in
 def test_a_claim_outlives_the_account_that_had_the_line(school, link, impostor, ines, alice):
     members.join_by_link(alice, link)
     erasure.erase(impostor.pk, "deleted")
-    ines.post(find_claim(ines, school), {"do": "give"})
+    ines.post(*find_claim(ines, school))
     assert list_students(school) == {"alice": "Mia Meier"}
 
 
@@ -482,12 +574,13 @@ def test_whoever_comes_for_a_deleted_accounts_place_is_approved_singly(
     request = enter_code(school, user)
     assert list_students(school) == {}
     join_requests.close_door(school)
+    upload(school, "username,name\nbob,Bob")
     enter_code(school, bob)
-    let_in(ines, school, find_button(ines, school, "Let in all who are new"))
-    assert list_students(school) == {"bob": ""}
+    let_in(ines, school, find_button(ines, school, "Let in all who are expected"))
+    assert list_students(school) == {"bob": "Bob"}
     assert "would get new attempts" in ines.get(f"/classes/{school.pk}/people/").text
-    let_in(ines, school, f"{request.pk}:{school.invitations.get().pk}")
-    assert list_students(school) == {"bob": "", name: "Mia Meier"}
+    let_in(ines, school, f"{request.pk}:{matching.waiting(school).get().pk}")
+    assert list_students(school) == {"bob": "Bob", name: "Mia Meier"}
     assert school.vacancies.get().taken_by == user
 
 

@@ -104,7 +104,7 @@ def test_every_page_of_a_class_asks_who_is_there(clients, school, alice, path, e
         "plan/start/",
         "plan/add/",
         "plan/item/",
-        "plan/catch-up/ENROLMENT/",
+        "exceptions/ENROLMENT/",
         "members/",
         "members/ENROLMENT/",
         "roster/",

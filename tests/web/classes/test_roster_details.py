@@ -56,7 +56,8 @@ def school(taught, person, ines):
     ines.post(f"/classes/{made.pk}/roster/", {"text": text, "do": "apply"})
     for user in (zoe, person("ben")):
         members.enrol(made, user, JoinMethod.CODE)
-    members.match(made, [(one.invitation.pk, one.enrolment.pk) for one in matching.guesses(made)])
+    guesses = matching.guess_lines(made).undisputed
+    members.match(made, [(one.invitation.pk, one.person.pk) for one in guesses])
     ((_, token),) = members.make_links(made, matching.waiting(made))
     members.join_by_link(person("milo"), token)
     return made

@@ -113,7 +113,7 @@ def test_a_guess_is_confirmed_with_one_click_and_can_be_taken_back(ines, school,
             follow=True,
         )
     )
-    assert "1 member has the name of the roster, and the invitation is closed." in said
+    assert "Matched 1 member with the roster." in said
     enrolment.refresh_from_db()
     line.refresh_from_db()
     assert (enrolment.listed_as, line.used_by) == ("Mia Meier", enrolment)
@@ -121,7 +121,7 @@ def test_a_guess_is_confirmed_with_one_click_and_can_be_taken_back(ines, school,
     enrolment.refresh_from_db()
     line.refresh_from_db()
     assert (enrolment.listed_as, line.used_by, line.used_at) == ("", None, None)
-    assert not matching.guesses(school), "they were told apart"
+    assert not matching.guess_lines(school).undisputed, "they were told apart"
 
 
 def test_equal_addresses_are_confirmed_together_but_not_where_two_gave_the_same(
@@ -132,16 +132,13 @@ def test_equal_addresses_are_confirmed_together_but_not_where_two_gave_the_same(
     for n in range(4):
         members.enrol(school, person(f"x{n}", email=f"s{n}@example.org"), JoinMethod.CODE)
     members.enrol(school, person("mallory", email="s3@example.org"), JoinMethod.CODE)
-    assert len(matching.guesses(school)) == 5
-    together = matching.likely(matching.guesses(school))
-    assert sorted(one.enrolment.user.username for one in together) == ["x0", "x1", "x2"]
-    assert "gave the same address, as 2 people did" in page(
-        ines.get(f"/classes/{school.pk}/people/")
-    )
+    together = matching.guess_lines(school).undisputed
+    assert sorted(one.person.user.username for one in together) == ["x0", "x1", "x2"]
+    assert "Whose place is this?" in page(ines.get(f"/classes/{school.pk}/people/"))
     sent = re.search(
         r'name="pair" value="([^"]+ )"', ines.get(f"/classes/{school.pk}/people/").content.decode()
     )[1]
-    assert sent.split() == [pair(one.invitation, one.enrolment) for one in together]
+    assert sent.split() == [pair(one.invitation, one.person) for one in together]
     ines.post(f"/classes/{school.pk}/invitations/match/", {"pair": sent})
     assert [
         enrolment.listed_as
@@ -168,7 +165,7 @@ def test_equal_addresses_are_confirmed_together_but_not_where_two_gave_the_same(
 def test_similar_names_are_guessed_and_never_taken(ines, school, person, username, line, alike):
     apply(ines, school, line + "\n")
     members.enrol(school, person(username), JoinMethod.CODE)
-    assert [one.why for one in matching.guesses(school)] == (
+    assert [one.why for one in matching.guess_lines(school).undisputed] == (
         ["has a similar name"] if alike else []
     )
     assert Invitation.objects.get().used_at is None
@@ -263,7 +260,8 @@ def test_a_roster_updates_the_names_of_students_and_says_so_first(ines, school, 
     members.enrol(school, bob, JoinMethod.CODE, "Bob Best")
     apply(ines, school, "alice,,\nbob,,\n")
     members.match(
-        school, [(one.invitation.pk, one.enrolment.pk) for one in matching.guesses(school)]
+        school,
+        [(one.invitation.pk, one.person.pk) for one in matching.guess_lines(school).undisputed],
     )
     text = "ALICE,,Alice Liddell\nbob,,\nines,,Not Her\n"
     preview = page(ines.post(f"/classes/{school.pk}/roster/", {"text": HEAD + text}))

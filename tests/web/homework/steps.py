@@ -6,6 +6,7 @@ from django.utils import timezone
 
 from academy.quiz_management import graded_items
 from academy.quizzes.models import QuizSchedule
+from tests.clock import travel
 from tests.job_cases import skip_pauses, work_off
 from tests.rule_cases import read_grades
 
@@ -18,7 +19,8 @@ def assign(school, line, **rules):
 
 def close(schedule):
     at = timezone.now()
-    QuizSchedule.objects.filter(pk=schedule.pk).update(due_at=at, closes_at=at, grace_s=0)
+    QuizSchedule.objects.filter(pk=schedule.pk).update(due_at=at, closes_at=at)
+    travel(timedelta(seconds=61))
 
 
 def read_mark(schedule, student):

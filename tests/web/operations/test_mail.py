@@ -281,3 +281,28 @@ def test_the_servers_address_is_read_and_a_bad_one_is_not_repeated():
             mail_server.parse(url)
         assert "cret" not in str(error.value)
         assert error.value.__context__ is None
+
+
+def test_instructors_are_told_once_that_people_wait(inbox, taught, instructor, alice, bob):
+    instructor.email = "ines@example.org"
+    instructor.save()
+    (school := taught()).invitations.create(name="Zoë")
+    for student in (alice, bob):
+        members.join_by_code(student, school.join_code)
+    assert Message.objects.count() == 1
+    assert path_in(inbox.delivered()["ines@example.org"]).startswith(
+        f"/classes/{school.pk}/people/"
+    )
+
+
+def test_a_guessed_member_proves_the_rosters_address_by_mail(inbox, taught, as_user, alice, bob):
+    school = taught(alice, bob)
+    line = school.invitations.create(name="Zoë", email="zoe@example.org", student_number="0042")
+    members.match(school, [(line.pk, bob.memberships.get().pk)])
+    address, his = f"/classes/{school.pk}/own-link/", as_user(bob)
+    assert not mailings.subscribers("receipts").filter(user=bob).exists()
+    assert address in his.get(f"/classes/{school.pk}/").text
+    as_user(alice).post(address)
+    assert not Message.objects.exists()
+    assert ["last hour" in his.post(address, follow=True).text for _ in "12"] == [False, True]
+    assert "0042" in his.post(path_in(inbox.delivered()["zoe@example.org"]), follow=True).text

@@ -30,8 +30,3 @@ def read_progress(staff, student):
     enrolment = student.memberships.get()
     page = staff.get(f"/classes/{enrolment.school_class_id}/progress/{enrolment.pk}/").text
     return BeautifulSoup(page, "html.parser").select_one(".progress-week li .standing-chip").text
-
-
-def locate_catching_up(student):
-    enrolment = student.memberships.get()
-    return f"/classes/{enrolment.school_class_id}/plan/catch-up/{enrolment.pk}/"

@@ -8,21 +8,21 @@ from bs4 import BeautifulSoup
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
-from django.urls import reverse
 from django.utils import timezone
 
-from academy.classes import members, sections
+from academy.classes import members
 from academy.classes.models import JoinMethod, Membership, Role
 from academy.gradebook import bulk, cell_values, grid
 from academy.gradebook.models import Column
 from academy.learning.paths import Path
 from academy.lti import outbox
-from academy.planning import catching_up, editing, section_dates, terms
+from academy.planning import editing
 from academy.quiz_management import scheduling
 from academy.quizzes.models import QuizSchedule
 from lessons.publishing import revisions
 from tests import rule_cases
 from tests.grade_reviews import confirm, read_changes
+from tests.grant_steps import grant, locate_grant
 from tests.quiz_source import VOTES, WORD, quiz_of
 from tests.web.planning import graded_work
 from tests.web.planning.graded_work import read_home, read_progress
@@ -80,31 +80,15 @@ def read_cell(schedule, student):
     return cell.state if cell.exempt or cell.is_undecided else cell.points
 
 
-def excuse_by_default(staff, student):
-    url = graded_work.locate_catching_up(student)
-    shown = staff.get(url).context
-    fields = shown["form"].initial | {"listed": shown["listed"], "reason": "Away", "save": 1}
-    return staff.post(url, fields, follow=True).text
-
-
 def test_excusing_an_absence_keeps_the_total_of_a_paper(paper, ines, alice, bob):
     save_sheet(ines, paper, {alice: "1"})
     grade = read_cell(paper, alice)
-    assert "stays as it is" in ines.get(graded_work.locate_catching_up(alice)).text
-    assert "excused from 0 items" in excuse_by_default(ines, alice)
+    assert "stays as it is" in ines.get(locate_grant(alice)).text
+    assert "No work of this period" in grant(ines, alice, excuse="on")
     assert read_cell(paper, alice) == grade > 0
-    assert "Not marked yet" in ines.get(graded_work.locate_catching_up(bob)).text
-    assert "excused from 1 item" in excuse_by_default(ines, bob)
+    assert "It is not marked yet" in ines.get(locate_grant(bob)).text
+    assert "excused from 1 item" in grant(ines, bob, excuse="on")
     assert read_cell(paper, bob) == "exempt"
-
-
-def test_catching_up_keeps_a_total_that_came_after_its_list(paper, ines, instructor, alice):
-    enrolment, today = alice.memberships.get(), timezone.now().date()
-    term = terms.load_term(paper.school_class)
-    missed = catching_up.list_missed(term, enrolment, today - 3 * DAY, today)
-    assert [work.has_mark for work in missed] == [False]
-    save_sheet(ines, paper, {alice: "1"})
-    assert catching_up.decide(enrolment, missed, "excuse", actor=instructor, reason="Away") == 0
 
 
 def test_a_paper_is_done_with_any_total_and_missed_only_after_the_release(
@@ -177,66 +161,23 @@ def test_a_make_up_can_have_the_same_total_as_the_first_sitting(paper, ines, rea
     assert read(alice) == ("done", "done") and cell_values.repost_quiz(paper) == 0
 
 
-def test_a_date_to_catch_up_keeps_an_exemption_unless_its_tick_is_removed(paper, ines, bob):
-    url = graded_work.locate_catching_up(bob)
-
-    def extend(shown, **changes):
-        fields = {"listed": shown["listed"], "excused": shown["ticked"], "decision": "extend"}
-        fields = shown["form"].initial | fields | {"reason": "Away", "save": 1} | changes
-        return ines.post(url, fields, follow=True).text
-
-    older_form = ines.get(url).context
+def test_a_date_for_all_work_keeps_an_exemption_and_reopens_no_supervised_exam(paper, ines, bob):
+    later = timezone.now() + DAY
+    assert "No work of this period" in grant(ines, bob, until=later)
     save_sheet(ines, paper, {bob: "EX"})
-    assert "the list has changed" in extend(older_form)
-    shown = ines.get(url)
-    assert "Keep these exemptions" in shown.text and "This changed" not in extend(shown.context)
+    QuizSchedule.objects.filter(pk=paper.pk).update(mode="take_home", fixed_keys=0)
+    assert "No work of this period" in grant(ines, bob, until=later)
     assert read_cell(paper, bob) == "exempt"
-    assert "from exempt to no grade" in extend(shown.context, excused=[])
+    assert "from exempt to 0 %" in grant(ines, bob, do="back")
+    assert "from 0 % to no grade" in grant(ines, bob, until=later)
 
 
 def test_staff_are_told_of_each_grade_that_an_action_changes(paper, ines, alice, bob):
-    school = paper.school_class
     save_sheet(ines, paper, {alice: "1"})
     assert "This changed 1 grade" in save_sheet(ines, paper, {alice: ""}).text
     QuizSchedule.objects.filter(pk=paper.pk).update(mode="take_home")  # so that absence is a 0
     assert "from 0 % to no grade" in steps.set_make_up(ines, paper, bob)
-    cancelled = steps.act(ines, paper, bob, "cancel_make_up", reason="A mistake.")
-    assert "from no grade to 0 %" in cancelled.json()["done"]
-    section, address = sections.add(school, "Evening"), f"/classes/{school.pk}/sections"
-    dates = dict.fromkeys(["due_at", "closes_at"], timezone.now() + DAY)
-    section_dates.change(paper, section, {"opens_at": None, **dates})
-    alice.memberships.update(section=section)
-    said = ines.post(f"{address}/{section.pk}/delete/", follow=True).text
-    assert "This changed 1 grade" in said and "from no grade to 0 %" in said
-    bob.memberships.update(section=(section := sections.add(school, "Morning")))
-    section_dates.change(paper, section, {"opens_at": None, **dates})
-    back = reverse("planning:section_quiz", args=[school.pk, section.pk, paper.pk])
-    assert "from no grade to 0 %" in ines.post(back, {"do": "back"}, follow=True).text
-
-
-@pytest.mark.parametrize("kind", ["exam", "exercise"])
-def test_a_mark_by_hand_is_done_whatever_its_value(
-    school, ines, instructor, read, alice, bob, kind
-):
-    if kind == "exam":
-        schedule = rule_cases.set_exam(school, results="release")
-    else:
-        editing.add(school, school.plan.weeks.last().pk, ["exercise:echo"])
-        editing.set_status(school, ["exercise:echo"], "homework")
-        schedule = school.quiz_schedules.get()
-    end = timezone.now() - DAY
-    school.quiz_schedules.update(opens_at=None, due_at=end, closes_at=end)
-    assert read(alice) == ("missed", "missed")
-    steps.decide_cell(ines, schedule, alice, "override", points=0)
-    imported = [(bob.pk, schedule.column, schedule.column.points)]
-    bulk.override_cells(school, imported, actor=instructor, reason="Imported.")
-    assert read(alice) == read(bob) == ("done", "done")
-    path = Path(alice)
-    assert path.has_submitted(path.terms[0].entries[0])
-    schedule.refresh_from_db()
-    dates = dict.fromkeys(["due_at", "closes_at"], timezone.now() + DAY)
-    scheduling.override(schedule, alice, actor=instructor, reason="More time.", **dates)
-    assert read(alice) == ("due next", "not done")
+    assert "from no grade to 0 %" in grant(ines, bob, paper, do="back")
 
 
 def test_a_make_up_is_due_next_although_the_student_has_sat(school, ines, read, alice):

@@ -8,7 +8,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from academy.classes import join_requests, members, roster, roster_import, sections
+from academy.classes import join_requests, matching, members, roster, roster_import, sections
 from academy.classes.models import JoinMethod, Membership, Role, SchoolClass
 from academy.gradebook import categories, columns, consistency, grid, letters
 from academy.gradebook.models import Category
@@ -110,8 +110,11 @@ def test_a_section_takes_a_quiz_at_its_own_time(ines, school, evening, scheduled
     assert Attempt.objects.get().is_over and policy.for_user(schedule, bob).shows("key", ahead())
 
 
-def test_late_penalties_follow_a_student_from_section_to_section(school, evening, scheduled, bob):
+def test_a_change_of_section_can_forgive_work_but_never_makes_it_late(
+    school, evening, scheduled, bob
+):
     schedule = scheduled(due_at=ahead(hours=-1), late=[[24, 50]])
+    school.memberships.update(joined_at=ahead(days=-1))
     section_dates.change(schedule, evening, dates(due_at=ahead(days=1)))
     handed_in(bob, schedule)
     assert grid.build_grid(school).rows[1].points == [50]
@@ -119,7 +122,7 @@ def test_late_penalties_follow_a_student_from_section_to_section(school, evening
     upload(school, "username,student number,section\nbob,7,evening")
     assert grid.build_grid(school).rows[1].points == [100]
     sections.delete(evening)
-    assert grid.build_grid(school).rows[1].points == [50]
+    assert grid.build_grid(school).rows[1].points == [100]
     assert not consistency.check_class(school).differences
 
 
@@ -156,10 +159,10 @@ def test_only_instructors_plan(as_user, ines, taught, school, evening, scheduled
     tara = members.enrol(school, person("tara"), JoinMethod.CODE)[0]
     members.set_role(tara, Role.ASSISTANT)
     own, section = Membership.objects.get(user=alice).pk, f"sections/{evening.pk}/"
-    of_rows = [f"accommodations/{own}/", f"members/{own}/details/", section]
+    of_rows = [f"members/{own}/details/", section]
     of_rows += [f"{section}quizzes/", f"{section}quizzes/{scheduled().pk}/"]
     clients = [ines, *map(as_user, (tara.user, alice, person("charlie")))]
-    for path in ["copy/", "sections/", "accommodations/", *of_rows]:
+    for path in ["copy/", "sections/", "exceptions/", *of_rows]:
         codes = [one.get(f"/classes/{school.pk}/{path}").status_code for one in clients]
         assert codes == [200, 403, 403, 404], path
     for path in (f"{section}students/", f"{section}delete/"):
@@ -180,7 +183,7 @@ def test_only_instructors_plan(as_user, ines, taught, school, evening, scheduled
 def test_an_accommodation_holds_for_later_quizzes_and_attempts_in_progress(
     ines, school, scheduled, alice, bob, instructor
 ):
-    address = f"/classes/{school.pk}/accommodations/{Membership.objects.get(user=alice).pk}/"
+    address = f"/classes/{school.pk}/exceptions/{Membership.objects.get(user=alice).pk}/"
     ines.post(address, {"time_factor": "1,5", "extra_attempts": "1"})
     schedule = scheduled(time_limit_s=3600, attempts_max=1)
 
@@ -202,7 +205,7 @@ def test_an_accommodation_holds_for_later_quizzes_and_attempts_in_progress(
 
 
 def test_a_time_factor_is_read_as_it_was_meant(ines, school, alice):
-    address = f"/classes/{school.pk}/accommodations/{Membership.objects.get(user=alice).pk}/"
+    address = f"/classes/{school.pk}/exceptions/{Membership.objects.get(user=alice).pk}/"
     for typed, factor in {"2x": "2", "1,5": "1.5", "3×": "3", "× 1,25": "1.25"}.items():
         ines.post(address, {"time_factor": typed})
         assert Membership.objects.get(user=alice).time_factor == Decimal(factor)
@@ -215,11 +218,11 @@ def invited(ines, school):
     """Mia is on the roster without an account, and has an accommodation."""
     upload(school, "name,username,email,student number\nMia Meier,mia,mia@example.org,0042")
     invitation = school.invitations.get()
-    listed = f"/classes/{school.pk}/accommodations/"
+    listed = f"/classes/{school.pk}/exceptions/"
     assert f'value="invited-{invitation.pk}">Mia Meier' in page(ines.get(listed))
     address = ines.get(listed, {"student": f"invited-{invitation.pk}"}).url
-    saved = ines.post(address, {"time_factor": "1.5", "extra_attempts": "1"}, follow=True)
-    assert "1 extra attempt, as soon as they join" in page(saved)
+    ines.post(address, {"time_factor": "1.5", "extra_attempts": "1"})
+    assert "1 extra attempt, as soon as they join" in page(ines.get(listed))
     return invitation
 
 
@@ -235,7 +238,7 @@ def join_by_link(school, person):
 def join_by_code(school, person, name="Mia"):
     """An instructor lets them in, and confirms the guess if there is one."""
     request, _ = members.join_by_code(person(name), school.join_code)
-    [applicant] = join_requests.list_applicants(school)
+    [applicant] = join_requests.list_applicants(school, matching.guess_lines(school))
     join_requests.let_in(school, {request.pk: applicant.likely and applicant.likely.invitation.pk})
     return Membership.objects.get(user=request.user)
 
@@ -290,7 +293,7 @@ def test_a_shared_student_number_matches_nobody(school, invited, person):
 def test_only_instructors_accommodate_the_invited_even_while_they_join(
     ines, as_user, school, invited, person, alice, taught
 ):
-    path = f"accommodations/invited/{invited.pk}/"
+    path = f"exceptions/invited/{invited.pk}/"
     address, given = f"/classes/{school.pk}/{path}", {"time_factor": "2"}
     others = [as_user(one).post(address, given).status_code for one in (alice, person("charlie"))]
     assert others == [403, 404]
@@ -299,7 +302,7 @@ def test_only_instructors_accommodate_the_invited_even_while_they_join(
     enrolment = join_by_code(school, person)
     ines.post(address, given)
     assert Membership.objects.get(pk=enrolment.pk).time_factor == 2
-    assert ines.get(address).url == f"/classes/{school.pk}/accommodations/{enrolment.pk}/"
+    assert ines.get(address).url == f"/classes/{school.pk}/exceptions/{enrolment.pk}/"
 
 
 # --- next term ---

@@ -29,6 +29,7 @@ from lessons.models import Audience, Lesson
 from lessons.publishing import revisions
 from lessons.routes import files
 from tests.clock import travel
+from tests.grant_steps import grant, locate_grant
 from tests.job_cases import work_off
 from tests.quiz_source import TRIPS, VOTES, quiz_of
 from tests.tiers import repeats
@@ -88,24 +89,19 @@ def list_overdue(school, student):
     return [work.entry.name for work in assignments if work.is_overdue]
 
 
-def locate_form(student):
-    enrolment = Membership.objects.get(user=student)
-    return f"/classes/{enrolment.school_class_id}/plan/catch-up/{enrolment.pk}/"
-
-
-def decide(client, student, decision, first="2037-03-02", last="2037-03-16", **changes):
-    sent = {"first": first, "last": last, "day": "2037-03-30", "reason": "Away"}
-    shown = client.post(locate_form(student), sent).context
-    sent |= {"listed": shown["listed"], "excused": shown["ticked"], "decision": decision}
-    return client.post(locate_form(student), sent | {"save": 1} | changes, follow=True).text
+def decide(client, student, decision, **changes):
+    choice = {"excuse": {"excuse": "on"}, "extend": {"until": march(30)}, "reset": {"do": "back"}}
+    period = {"first": "2037-03-02", "last": "2037-03-16"}
+    return grant(client, student, **period | choice[decision] | changes)
 
 
 def test_a_late_joiner_is_excused_with_one_decision(school, ines, alice, bob):
     assert len(list_overdue(school, bob)) == 6 and list_totals(school)["bob"] is None
-    assert locate_form(bob) in ines.get(f"/classes/{school.pk}/").text
-    assert "6 required items" in ines.get(locate_form(bob)).text
+    assert locate_grant(bob) in ines.get(f"/classes/{school.pk}/").text
+    assert "8 items are due" in ines.get(locate_grant(bob)).text
     said = decide(ines, bob, "excuse")
-    assert "excused from 8 items" in said and "joined late" not in said
+    assert "excused from 8 items" in said
+    assert "joined late" not in ines.get(f"/classes/{school.pk}/").text
     assert list_overdue(school, bob) == [] and list_totals(school)["bob"] is None
     assert Path(bob).next.name == "9.3/a" and len(list_overdue(school, alice)) == 6
     Membership.objects.update(progress_notice_at=march(16))
@@ -139,22 +135,22 @@ def test_progress_agrees_with_the_gradebook_about_a_late_start(school, instructo
     assert read_quiz() == ("missed", 8, 8, 0)
 
 
-def test_catching_up_reopens_work_but_excuses_released_keys(school, ines, instructor, alice, bob):
+def test_catching_up_reopens_work_except_an_exam_with_fixed_keys(
+    school, ines, instructor, alice, bob
+):
     exams = school.quiz_schedules.filter(is_homework=True)
     exams.filter(quiz__name="fixed").update(fixed_keys=FixedKeys.QUICK)
     exams.update(is_homework=False, results="closed", attempts_max=1)
     fixed, varied = find_schedule(school, FIXED), find_schedule(school, VARIED)
     scheduling.override(varied, bob, actor=instructor, reason="More tries", attempts_max=5)
-    assert ines.get(locate_form(bob)).text.count("Its keys are released") == 1
-    assert "for 7 items, and is excused from 1 item" in decide(ines, bob, "extend")
+    assert ines.get(locate_grant(bob)).text.count("Choose it to set a make-up") == 1
+    assert "for 7 items" in decide(ines, bob, "extend")
     rules = policy.for_user(varied, bob)
     assert (rules.closes_at, rules.attempts_max) == (march(30), 5)
     assert policy.for_user(fixed, bob).closes_at == march(8)
     assert policy.for_user(varied, alice).closes_at == march(15)
     assert terms.list_terms(bob)[0].find("page:9.1/a").due_at == march(30)
     assert list_overdue(school, bob) == []
-    decide(ines, bob, "extend", excused=[])
-    assert policy.for_user(fixed, bob).closes_at == march(30)
     decide(ines, bob, "reset")
     rules = policy.for_user(varied, bob)
     assert (rules.closes_at, rules.attempts_max) == (march(15), 5)
@@ -169,15 +165,15 @@ def test_an_absence_covers_only_its_days_and_keeps_marks(school, ines, alice):
 
 def test_mistakes_and_other_classes_decide_nothing(school, ines, taught, bob):
     for said, changes in [
-        ("Choose today or", {"day": "2037-03-01"}),
-        ("Choose today or", {"day": "9999-12-31"}),
+        ("in the future", {"until": march(1)}),
+        ("years away", {"until": "9999-12-31T12:00"}),
         ("not before the first", {"last": "2037-01-01"}),
         ("This is not a date", {"first": "soon"}),
-        ("the list has changed", {"listed": "another"}),
-        ("is required", {"reason": " "}),
+        ("first and the last day", {"first": ""}),
+        ("Give a reason", {"reason": " "}),
     ]:
         assert said in decide(ines, bob, "extend", **changes)
-    foreign = locate_form(bob).replace(f"classes/{school.pk}/", f"classes/{taught().pk}/")
+    foreign = locate_grant(bob).replace(f"classes/{school.pk}/", f"classes/{taught().pk}/")
     assert ines.get(foreign).status_code == 404
     assert len(list_overdue(school, bob)) == 6
 

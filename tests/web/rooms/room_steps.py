@@ -15,6 +15,7 @@ from academy.quizzes.attempts import contact, deadlines
 from academy.quizzes.models import Attempt
 from academy.quizzes.rooms import codes
 from labs.live import redis_client
+from tests.grant_steps import grant
 from tests.job_cases import work_off
 
 MINUTE = timedelta(minutes=1)
@@ -81,9 +82,8 @@ def release(staff, exam, do, **fields):
 
 def set_make_up(staff, exam, student, **fields):
     """It is open from now on."""
-    times = {"opens_at": timezone.now(), "closes_at": timezone.now() + 300 * MINUTE}
-    fields |= {name: f"{at:%Y-%m-%dT%H:%M}" for name, at in times.items()}
-    return act(staff, exam, student, "make_up", reason="Ill.", **fields).json()["done"]
+    now = timezone.now()
+    return grant(staff, student, exam, opens_at=now, until=now + 300 * MINUTE, **fields)
 
 
 def read_own_code(staff, exam, student):

@@ -1,7 +1,5 @@
 """Alice has submitted with 50 %, Bob was absent, and the exam has closed."""
 
-import re
-
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -64,8 +62,7 @@ def test_a_typed_zero_does_not_hide_a_make_up_unnoticed(exam, ines, bob, read, s
     url = locate(exam).replace("live", "release")
     asked = ines.post(url, {"do": "release"}, headers={"Accept": "text/html"})
     assert "has not sat it bob" in read_text(asked)
-    assert re.search(r'name="lift" value="\d+" checked', ines.get(locate(exam, bob)).text)
-    assert "mark by hand (0 of 100) hides any result" in set_make_up(ines, exam, bob)
+    assert "mark by hand (0 of 100) hides any result" in set_make_up(ines, exam, bob, lift="")
     assert "The last sitting has ended" not in read("classes:class")
     assert "Yet to sit bob" in read_text(release(ines, exam, "release"))
     assert "update the final grades. Midterm : bob" in read("gradebook:finalise")
@@ -79,18 +76,6 @@ def test_a_typed_zero_does_not_hide_a_make_up_unnoticed(exam, ines, bob, read, s
     assert "bob get an Incomplete" in read("gradebook:finalise").replace("gets", "get")
     act(ines, exam, bob, "lift", reason="Made up.")
     assert read_grades(exam, bob) == [100] and list_findings(exam) == [[], []]
-
-
-def test_own_rules_lift_only_the_mark_that_was_shown(exam, ines, bob):
-    url = locate(exam, bob).replace("live", "students")
-    decide_cell(ines, exam, bob, "override", points=0)
-    stale = read_lift(ines, url)
-    decide_cell(ines, exam, bob, "override", points=70)
-    for lift, grade in (stale, 70), (read_lift(ines, url), None):
-        assert (
-            ines.post(url, {"attempts_max": 2, "reason": "Ill.", "lift": lift}).status_code == 302
-        )
-        assert read_grades(exam, bob) == [grade]
 
 
 def test_reopening_after_the_solutions_warns_needs_a_code_and_has_a_way_back(
@@ -207,7 +192,7 @@ def test_new_dates_or_attempts_offer_to_lift_a_mark(exam, ines, alice, bob, wher
         path = f"sections/{section.pk}/quizzes/{exam.pk}/"
     else:
         change_rules(exam, closes_at=timezone.now() + 90 * MINUTE)
-        path = f"accommodations/{alice.memberships.get().pk}/"
+        path = f"exceptions/{alice.memberships.get().pk}/"
         fields, grades = {"extra_attempts": 1}, [50, 7]
     page = ines.post(f"/classes/{school.pk}/{path}", fields, follow=True)
     assert "mark by hand (7 of 100) would hide a new result of" in read_text(page)

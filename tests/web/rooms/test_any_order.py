@@ -15,6 +15,7 @@ from django.utils import timezone
 from academy.exams.invigilation.student_actions import ACTIONS
 from academy.gradebook import consistency
 from academy.gradebook.models import GradebookEvent
+from academy.grants import missed_work
 from academy.help_requests.models import HelpRequest
 from academy.lti import outbox
 from academy.lti.models import Identity, LineItem, Platform
@@ -22,6 +23,7 @@ from academy.planning.terms import WEEK
 from academy.quiz_management import curving, releases
 from academy.quizzes.models import Outage
 from academy.quizzes.schedules.curves import Curve
+from tests.grant_steps import grant
 from tests.job_cases import work_off
 from tests.tiers import repeats, sample
 from tests.web.planning import graded_work
@@ -54,20 +56,19 @@ class Days:
         is_idle = not any(other.running for other in self.models.values())
         conditions = {
             "begin admit unadmit": model.can_begin,
-            "factor": model.can_begin and not (model.counting or model.rules[-1].is_make_up),
             "submit end time time_for_all give_back review": model.running,
             "mark_answer excuse_answer reply": model.counting and not model.running,
             "clear_answer": any(
                 p.second_mark is not None for p in model.counting[-1:] if p.ended_at
             ),
             "own_rules": not (model.running or model.rules[-1].is_make_up),
-            "usual_rules": model.rules[-1].attempts > 1 and not model.running,
+            "usual_rules": (model.rules[-1].attempts > 1 or model.has_make_up)
+            and not model.running,
             "open": not self.exam.is_open,
             "reopen void": model.counting and not model.running,
             "go_back": latest and (model.running or latest[0]).earlier,
             "restore": model.excluded,
             "make_up": not model.running,
-            "cancel_make_up": model.has_make_up,
             "mark curve": True,
             "lift": model.decision not in (None, "exempt"),
             "excuse": model.decision != "exempt",
@@ -112,12 +113,21 @@ class Days:
     def find(self, paper):
         return self.user.attempts.get(number=paper.number)
 
-    def choose_lift(self, is_own_page=False):
+    def choose_lift(self):
         if self.model.decision is None or self.random.random() < 0.6:
             return ""
         self.model.decision = None
-        url = steps.locate(self.schedule, self.user)
-        return steps.read_lift(self.staff, url.replace("live", "students") if is_own_page else url)
+        return steps.read_lift(self.staff, steps.locate(self.schedule, self.user))
+
+    def choose_lift_in_grant(self):
+        """A grant always takes the place of an excuse."""
+        if self.model.decision != "exempt" and self.random.random() < 0.6:
+            return ""
+        self.model.decision = None
+        return "on"
+
+    def grant(self, **fields):
+        assert "Nothing was changed" not in grant(self.staff, self.user, self.schedule, **fields)
 
     def enter(self, code):
         assert steps.QUESTION in steps.enter(self.device, self.schedule, code)
@@ -213,25 +223,23 @@ class Days:
         curve = Curve(added=Decimal(self.exam.curve))
         curving.set_curve(self.schedule, curve, actor=None, reason="Why.")
 
-    def change_own_rules(self, rules, fields):
-        url = steps.locate(self.schedule, self.user).replace("live", "students")
-        assert self.staff.post(url, fields).status_code == 302
-        self.add_rules(rules)
-
     def do_own_rules(self):
         attempts = self.model.rules[-1].attempts + 1
-        fields = {"attempts_max": attempts, "reason": "Why.", "lift": self.choose_lift(True)}
-        self.change_own_rules(Rules(attempts=attempts), fields)
+        self.grant(extra_attempts=attempts - 1, lift=self.choose_lift_in_grant())
+        self.add_rules(attempts=attempts)
 
     def do_usual_rules(self):
-        self.change_own_rules(Rules(), {"do": "back", "back-reason": "Why."})
+        self.grant(do="back")
+        self.add_rules(Rules())
+        if self.model.decision == "exempt":
+            self.model.decision = None
 
     def do_open(self):
         steps.change_rules(self.schedule, closes_at=timezone.now() + 300 * steps.MINUTE)
         self.exam.is_open = True
 
     def do_factor(self):
-        self.act("factor", time_factor="1.1")
+        self.grant(time_factor="1.1")
         self.add_rules()
 
     def do_reopen(self):
@@ -258,18 +266,12 @@ class Days:
         self.model.excluded[-1].counts = True
 
     def do_make_up(self):
-        if self.model.decision == "exempt":
-            self.model.decision = None
-        done = steps.set_make_up(self.staff, self.schedule, self.user, lift=self.choose_lift())
+        lift = self.choose_lift_in_grant()
+        done = steps.set_make_up(self.staff, self.schedule, self.user, lift=lift)
         assert ("hides any result" in done) == (self.model.decision is not None)
         assert ("could be copied" in done) == self.exam.has_leaked
         attempts = max(self.model.rules[-1].attempts, len(self.model.counting) + 1)
         self.add_rules(attempts=attempts, is_make_up=True)
-
-    def do_cancel_make_up(self):
-        self.act("cancel_make_up")
-        kept = [r for r in self.model.rules if not r.is_make_up or r.since < self.model.finished_at]
-        self.add_rules(kept[-1])
 
     def do_mark(self):
         self.model.decision, self.model.decided_at = self.random.choice([0, 0, 70]), self.now
@@ -278,7 +280,7 @@ class Days:
         )
 
     def do_excuse(self):
-        self.act("excuse")
+        self.grant(excuse="on")
         self.model.decision, self.model.decided_at = "exempt", self.now
 
     def do_lift(self):
@@ -353,9 +355,8 @@ class Days:
         assert graded_work.read_progress(self.staff, self.user) == in_progress
         if not self.model.running:
             assert graded_work.read_home(self.device) == at_home
-        today, url = timezone.now().date(), graded_work.locate_catching_up(self.user)
-        page = self.staff.post(url, {"first": today - WEEK, "last": today + WEEK})
-        [work] = page.context["graded"]
+        today = timezone.now().date()
+        [work] = missed_work.list_missed(self.user.memberships.get(), today - WEEK, today + WEEK)
         assert (work.has_mark, work.is_excused) == (self.model.has_mark, at_home == "excused")
 
 
@@ -377,7 +378,7 @@ def test_every_page_agrees_with_the_model(sealed, ines, alice, bob, as_user, see
     graded_work.start_plan(sealed.school_class)
     days = Days(seed, sealed, ines, {user: as_user(user) for user in (alice, bob)})
     wanted = {name.removeprefix("do_") for name in dir(days) if name.startswith("do_")}
-    assert ACTIONS.keys() <= wanted
+    assert ACTIONS.keys() - wanted == {"match", "mismatch"}  # which need a roster
     logged = set()
     while days.now < STEPS_MIN or wanted - days.done.keys():
         assert days.now < STEPS_MAX, wanted - days.done.keys()

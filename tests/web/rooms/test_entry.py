@@ -18,6 +18,7 @@ from academy.quizzes.models import Attempt, QuizSchedule, ResponseEvent, RoomEve
 from academy.quizzes.rooms import codes
 from academy.quizzes.rooms.networks import NetworksField
 from academy.site.refusals import Refused
+from tests.grant_steps import grant
 from tests.rule_cases import begin
 from tests.web.rooms.room_steps import MINUTE, QUESTION, act, enter, hand_in, locate, read_row, save
 
@@ -102,14 +103,12 @@ def test_a_replaced_code_stops_only_those_outside(exam, attempt, laptop, as_user
 def test_a_make_up_has_its_own_code_and_the_whole_time(exam, laptop, alice, ines):
     alice.memberships.update(time_factor=2)
     usual, now = read_code(ines, exam), timezone.now()
-    act(ines, exam, alice, "excuse", reason="Ill.")
-    for at, status in (now - 200 * MINUTE, 422), (now + 999 * MINUTE, 200):
-        reply = act(ines, exam, alice, "make_up", opens_at=f"{at:%Y-%m-%dT%H:%M}", reason="Ill.")
-        assert reply.status_code == status
-    assert act(ines, exam, alice, "make_up", opens_at="", reason="Ill.").status_code == 422
+    grant(ines, alice, exam, excuse="on")
+    assert "in the future" in grant(ines, alice, exam, opens_at=now - 200 * MINUTE)
+    assert "has its own code" in grant(ines, alice, exam, opens_at=now + 999 * MINUTE)
     assert "Make-up" in read_row(ines, exam, alice) and read_code(ines, exam) == usual
     assert "not opened yet" in enter(laptop, exam)
-    act(ines, exam, alice, "make_up", opens_at=f"{now:%Y-%m-%dT%H:%M}", reason="Well again.")
+    grant(ines, alice, exam, opens_at=now)
     assert read_code(ines, exam, "?sitting=class") == usual
     assert "not the code" in enter(laptop, exam)
     assert QUESTION in enter(laptop, exam, read_code(ines, exam))

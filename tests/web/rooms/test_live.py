@@ -1,5 +1,7 @@
 """What staff see and do on Live."""
 
+from decimal import Decimal
+
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
@@ -12,9 +14,12 @@ from academy.exams.invigilation.rows import Need, Row
 from academy.exams.invigilation.student_actions import ACTIONS
 from academy.gradebook import cell_values
 from academy.help_requests.models import HelpRequest
+from academy.quizzes import tasks
 from academy.quizzes.marking import interventions
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import policy
+from tests.clock import travel
+from tests.grant_steps import grant, locate_grant
 from tests.web.rooms.room_steps import (
     JSON,
     MINUTE,
@@ -40,7 +45,8 @@ def test_live_lists_everybody_with_the_absent_first(exam, attempt, laptop, ines,
     page = ines.get(locate(exam)).text
     assert "Z<i>" not in page and page.index("Z&lt;i&gt;") < page.index(">alice")
     hand_in(laptop, attempt, "most", 1)
-    act(ines, exam, bob, "excuse", reason="Ill.")
+    assert locate_grant(bob, exam) in ines.get(f"{locate(exam)}rows/").text
+    grant(ines, bob, exam, excuse="on")
     assert cell_values.load_cells(exam.school_class)[bob.pk, exam.column.pk].exempt
     figures = ines.get(f"{locate(exam)}rows/").json()["figures"]
     assert [figures[name] for name in ("needs", "writing", "submitted", "waiting")] == [0, 0, 1, 0]
@@ -67,10 +73,7 @@ def test_a_late_arrival_is_offered_what_the_closing_takes(exam, laptop, ines, al
 
 
 def test_extra_time_is_allowed_before_the_start_and_moves_the_closing(exam, ines, bob):
-    assert act(ines, exam, bob, "factor", time_factor="0.5", reason="Letter.").status_code == 422
-    for _ in "12":
-        reply = act(ines, exam, bob, "factor", time_factor="1.5", reason="Letter.")
-        assert "is now 67.5 min" in reply.json()["done"]
+    assert "1 attempt of 1 h 7 min 30 s left" in grant(ines, bob, exam, time_factor="1.5")
     assert policy.for_user(exam, bob).closes_at >= exam.closes_at + 22.5 * MINUTE
 
 
@@ -182,3 +185,40 @@ def test_every_text_of_a_row_stays_text():
     row = Row(group="writing", need=need, has_button=True, **numbers, **dict.fromkeys(names, text))
     html = render_row(row, "/live/")
     assert "<img>" not in html and html.count("&quot;&gt;&lt;img&gt;") == 10
+
+
+@pytest.fixture
+def line(exam):
+    """Alice's line of the roster gives extra time, and nobody has matched her with it."""
+    details = {"name": "Alice Lee", "username": "alice", "time_factor": Decimal("1.5")}
+    return exam.school_class.invitations.create(**details)
+
+
+def test_live_first_asks_for_a_match_that_gives_extra_time(exam, line, attempt, ines, alice, bob):
+    first = ines.get(f"{locate(exam)}rows/").json()["rows"][0][1]
+    assert "May be Alice Lee, who has extra time" in first and "?do=match" in first
+    assert act(ines, exam, bob, "match", line=line.pk).status_code == 422
+    assert "gets 1.5 times the time" in act(ines, exam, alice, "match", line=line.pk).json()["done"]
+    attempt.refresh_from_db()
+    assert attempt.deadline_at - attempt.started_at == 67.5 * MINUTE
+    assert "May be" not in read_row(ines, exam, alice)
+
+
+@pytest.mark.parametrize("reopen", ["on", ""])
+def test_extra_time_reaches_an_attempt_that_has_ended(exam, line, attempt, ines, alice, reopen):
+    travel(46 * MINUTE)
+    tasks.end_attempts()
+    act(ines, exam, alice, "match", line=line.pk, reopen=reopen)
+    if not reopen:
+        assert "Ended without 23 min of extra time" in read_row(ines, exam, alice)
+        assert 'name="minutes" value="23"' in ines.get(locate(exam, alice)).text
+        act(ines, exam, alice, "reopen", minutes=23, reason="Entitled.")
+    row = read_row(ines, exam, alice)
+    assert "Writing" in row and " 22 min" in row
+
+
+def test_only_an_instructor_decides_a_match(exam, line, ines, as_user, alice, bob):
+    bob.memberships.update(role=Role.ASSISTANT)
+    assert act(as_user(bob), exam, alice, "match", line=line.pk).status_code == 403
+    act(ines, exam, alice, "mismatch", line=line.pk)
+    assert "May be" not in read_row(ines, exam, alice) and not alice.memberships.get().time_factor

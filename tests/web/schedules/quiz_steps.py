@@ -1,8 +1,7 @@
-"""Steps that several tests take: set a quiz, take it, and fill in the form of an override."""
+"""Steps that several tests take: set a quiz and take it."""
 
 from decimal import Decimal
 
-from academy.classes.models import Membership
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
@@ -10,16 +9,6 @@ from academy.quizzes.models import Attempt
 from lessons.content.text import parse
 from lessons.models import Lesson
 from lessons.publishing import revisions
-
-EMPTY = {
-    "time_factor": "",
-    "time_limit": "",
-    "opens_at": "",
-    "due_at": "",
-    "closes_at": "",
-    "attempts_max": "",
-    "reason": "",
-}
 
 
 def publish_as(author, source):
@@ -29,11 +18,6 @@ def publish_as(author, source):
         return revisions.take_file(source)[0]
     revisions.publish_edit(lesson, source, author=author, base=lesson.published.n)
     return Lesson.objects.get(pk=lesson.pk)
-
-
-def override_address(held, user):
-    enrolment = Membership.objects.get(school_class=held.school_class, user=user)
-    return f"/classes/{held.school_class_id}/quizzes/{held.pk}/students/{enrolment.pk}/"
 
 
 def submit_right_answer(held, user, at=None):

@@ -585,20 +585,15 @@ MANAGING = [
     SET_EXAM,
     "{held}/",
     "{held}/changes/",
-    "{held}/students/",
-    "{held}/students/{enrolment}/",
 ]
 CHANGING = ["set/", "{held}/", "{held}/changes/"]
 POSTING = ["{held}/release/", "{held}/remove/"]
 
 
 @pytest.fixture
-def paths(school, scheduled, alice):
-    names = {
-        "held": scheduled().pk,
-        "enrolment": Membership.objects.get(user=alice, school_class=school).pk,
-    }
-    return lambda group: [at(school, path.format(**names)) for path in group]
+def paths(school, scheduled):
+    held = scheduled()
+    return lambda group: [at(school, path.format(held=held.pk)) for path in group]
 
 
 def statuses(client, paths, method="get"):
@@ -671,10 +666,7 @@ def test_buttons_answer_to_post_alone_and_ids_that_are_none_to_nobody(ines, path
         "99999999999999999999999/",
         "x/",
         "999999/attempts/",
-        "999999/students/",
     ):
         assert ines.get(at(school, path)).status_code == 404
     held = QuizSchedule.objects.get()
-    for enrolment in ("x", "²", "-1", "9" * 30, "999999"):
-        assert ines.get(at(school, f"{held.pk}/students/?seat={enrolment}")).status_code == 404
     assert ines.get(at(school, f"{held.pk}/attempts/?show=nothing")).status_code == 404

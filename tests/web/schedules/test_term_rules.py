@@ -11,7 +11,8 @@ from academy.gradebook import cell_values
 from academy.quiz_management import scheduling
 from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule
 from academy.quizzes.schedules import policy
-from tests.web.schedules.quiz_steps import EMPTY, override_address, submit_right_answer
+from tests.grant_steps import grant
+from tests.web.schedules.quiz_steps import submit_right_answer
 
 pytestmark = pytest.mark.clock("2027-01-04")
 FORM = {
@@ -67,26 +68,24 @@ def test_work_before_the_new_due_date_of_the_class_is_not_late(scheduled, give, 
     assert points(change(held, due_at=day(8))) == 100
 
 
-def test_an_earlier_date_that_the_instructor_types_holds(ines, scheduled, alice):
-    held = scheduled(due_at=day(8))
-    typed = EMPTY | {"due_at": "2035-03-03T18:00", "reason": "Sits early"}
-    assert (
-        "less than the class has"
-        in ines.post(override_address(held, alice), typed, follow=True).text
-    )
-    assert policy.for_user(held, alice).due_at == day(3)
-
-
-def test_an_overtaken_date_that_stays_in_the_form_is_no_penalty(ines, scheduled, give, alice):
-    held = scheduled(due_at=day(1))
+def test_a_stored_earlier_date_holds_beside_a_new_grant(ines, scheduled, give, alice):
+    held = scheduled(due_at=day(8), attempts_max=1)
     give(held, due_at=day(3))
-    held = change(held, due_at=day(8))
-    typed = EMPTY | {"due_at": "2035-03-03T18:00", "attempts_max": "5", "reason": "One more"}
-    ines.post(override_address(held, alice), typed)
+    grant(ines, alice, held, extra_attempts=1)
     rules = policy.for_user(held, alice)
-    assert (rules.due_at, rules.attempts_max) == (day(8), 5)
-    ines.post(override_address(held, alice), typed | {"exact": "on"})
-    assert policy.for_user(held, alice).due_at == day(3)
+    assert (rules.due_at, rules.attempts_max) == (day(3), 2)
+
+
+@pytest.mark.parametrize(("exact", "due_at"), [(False, day(8)), (True, day(3))])
+def test_an_overtaken_date_is_no_penalty_unless_it_was_stored_as_exact(
+    ines, scheduled, give, alice, exact, due_at
+):
+    held = scheduled(due_at=day(1), attempts_max=1)
+    give(held, due_at=day(3), exact=exact)
+    held = change(held, due_at=day(8))
+    grant(ines, alice, held, extra_attempts=4)
+    rules = policy.for_user(held, alice)
+    assert (rules.due_at, rules.attempts_max) == (due_at, 5)
 
 
 def test_an_upgrade_changes_no_date_of_a_student(scheduled, alice):

@@ -1,0 +1,1 @@
+"""Exceptions for one student: a later date, more time, more attempts or an excuse."""
