@@ -3,8 +3,9 @@
 Each week has homework and a private exam. A second class takes them after the first, and the first
 is copied for next term in its first week.
 
-Students join late, are absent, get extra time and extensions, and send answers too late. Each has a
-twin who does the same but skips one more piece of work. Times are minutes since an exam opened.
+Students join late, are absent, get extra time and extensions, and send answers too late. Impostors
+claim their places, and they leave for a week or move to a section that has closed. Each has a twin
+who does the same but skips one more piece of work. Times are minutes since an exam opened.
 """
 
 import re
@@ -18,10 +19,9 @@ import pytest
 from bs4 import BeautifulSoup
 from django.db import connection
 
-from academy.classes import members
-from academy.classes.models import JoinMethod
+from academy.classes import join_requests, members, sections
 from academy.gradebook import categories, consistency, final_grades
-from academy.planning import copies
+from academy.planning import copies, section_dates
 from academy.quiz_management import graded_items, releases, scheduling
 from academy.quizzes import tasks
 from academy.quizzes.attempts import lifecycle
@@ -39,6 +39,7 @@ from tests.tiers import sample
 pytestmark = pytest.mark.django_db
 WEEKS, LIMIT, CLOSING, EXTENSION = 3, 20, 25, 600
 BEFORE_MARKING, AFTER_MARKING = 1, 6
+NUMBER = "70012345"
 ESSAY = 2 * WEEKS  # the last piece of work is a column by hand
 GIVEAWAYS = ("Two majorities share a server", "Two candidates could", "Three of five is the least")
 DATED_COLUMNS = """
@@ -66,6 +67,8 @@ class Student:
     name: str
     first_week: int
     factor: int
+    away_week: int  # they leave before it and return after it, unless it is negative
+    moving_week: int  # during whose exam they change section
     # Each week's Sitting, each week's homework, and the essay's points. None where they skip it.
     work: tuple
 
@@ -95,7 +98,7 @@ class Student:
         return 0.3 * mean(kept) + 0.7 * mean(marks)
 
 
-def draw_pair(rng, name, first_week):
+def draw_pair(rng, name, first_week, away_week=-1):
     def draw_sitting():
         is_extended = rng.random() < 0.3
         starts = rng.randrange(100, 500) if is_extended else rng.randrange(1, 20)
@@ -104,10 +107,11 @@ def draw_pair(rng, name, first_week):
             starts, answers, is_extended, rng.choice([0, 0, BEFORE_MARKING, AFTER_MARKING])
         )
 
-    attends = [week >= first_week and rng.random() < 0.85 for week in range(WEEKS)]
+    attends = [away_week != week >= first_week and rng.random() < 0.85 for week in range(WEEKS)]
     work = [draw_sitting() if is_there else None for is_there in attends]
     work += [*(rng.choice("abb") if is_there else None for is_there in attends), rng.randrange(101)]
-    student = Student(name, first_week, rng.choice([1, 2]), tuple(work))
+    moving_week = rng.choice([week for week in range(first_week, WEEKS) if week != away_week])
+    student = Student(name, first_week, rng.choice([1, 2]), away_week, moving_week, tuple(work))
     work[rng.choice([at for at, one in enumerate(work) if one is not None])] = None
     return student, replace(student, name=f"{name}-twin", work=tuple(work))
 
@@ -128,8 +132,8 @@ def press_default(client, address, selector):
 
 
 class Term:
-    def __init__(self, school, instructor, person, as_user):
-        self.school, self.instructor = school, instructor
+    def __init__(self, school, instructor, person, as_user, rng):
+        self.school, self.instructor, self.rng = school, instructor, rng
         self.person, self.as_user = person, as_user
         self.ines, self.users, self.attempts = as_user(instructor), {}, {}
         categories.add_defaults(school)
@@ -153,9 +157,44 @@ class Term:
         work_off("grading")
 
     def enrol(self, student):
-        user = self.users[student] = self.person(student.name)
-        members.enrol(self.school, user, JoinMethod.CODE)
-        self.school.memberships.filter(user=user).update(time_factor=student.factor)
+        """An impostor with their user name comes first, and is let in if the defaults allow it."""
+        address, listed = f"{student.name}@school.example", f"{student.name}-listed"
+        line = self.school.invitations.create(
+            username=listed, email=address, student_number=NUMBER, time_factor=student.factor
+        )
+        impostor = self.person(listed, email=self.rng.choice(["", "evil@example.org"]))
+        user = self.users[student] = self.person(student.name, email=address)
+        overview = f"/classes/{self.school.pk}/"
+        members.join_by_code(impostor, self.school.join_code)
+        page = BeautifulSoup(self.ines.get(overview).text, "html.parser")
+        for button in page.select("[aria-labelledby=applicants] .primary"):
+            self.ines.post(f"{overview}waiting/let-in/", {"pair": button["value"]})
+        assert NUMBER not in self.as_user(impostor).get(overview).text
+        members.join_by_code(user, self.school.join_code)
+        give = f"[aria-labelledby=conflicts] li:-soup-contains('{address}, gave') form"
+        assert press_default(self.ines, overview, give)
+        assert NUMBER not in self.as_user(impostor).get(overview).text
+        for enrolment in impostor.memberships.all():
+            members.leave(enrolment, removed=True)
+        for request in self.school.join_requests.all():
+            join_requests.decline(self.school, request.pk)
+        assert self.school.invitations.get(pk=line.pk).used_by.user == user
+
+    def come_and_go(self, week):
+        for student, user in self.users.items():
+            if student.away_week == week:
+                members.leave(user.memberships.get())
+            elif student.away_week == week - 1 >= 0:
+                members.join_by_code(user, self.school.join_code)
+
+    def move(self, student, held):
+        """Into a section for which this exam has just closed."""
+        section = sections.add(self.school, f"For {student.name}")
+        closed = policy.now() - timedelta(minutes=LIMIT * (student.factor - 1))
+        dates = {"opens_at": closed - timedelta(days=2), "due_at": closed, "closes_at": closed}
+        section_dates.change(held, section, dates)
+        sent = {"do": "in", "student": self.users[student].memberships.get().pk}
+        self.ines.post(f"/classes/{self.school.pk}/sections/{section.pk}/students/", sent)
 
     def set_week(self, week):
         """The exam gets its real dates when its turn comes."""
@@ -184,6 +223,8 @@ class Term:
         held = scheduling.change(held, rules=rules, points=Decimal(100), weight=held.column.weight)
         events, attempts, minute = [(CLOSING + 1, "", None), (7 * 24 * 60, "", None)], {}, 0
         for student, user in self.users.items():
+            if student.moving_week == week:
+                events.append((self.rng.randrange(1, CLOSING), "move", student))
             if sitting := student.work[week]:
                 ends = student.find_end(week) + sitting.late_by
                 events += [(sitting.starts, "begin", student), (ends, "end", student)]
@@ -199,6 +240,8 @@ class Term:
             if what == "begin":
                 self.check_keys(attempts, week, minute)  # while no attempt of theirs holds them
                 attempts[student] = self.begin(held, student, week)
+            elif what == "move":
+                self.move(student, held)
             elif what == "end":
                 self.end(attempts[student], student.work[week])
             self.check_keys(attempts, week, minute)
@@ -280,10 +323,10 @@ def test_two_classes_and_a_copy_with_the_defaults(
     seed, taught, instructor, person, as_user, lesson_source
 ):
     rng = Random(seed)
-    early, late = (Term(taught(name=name), instructor, person, as_user) for name in "AB")
+    early, late = (Term(taught(name=name), instructor, person, as_user, rng) for name in "AB")
     pairs = {
         early: [draw_pair(rng, "s0", 0), draw_pair(rng, "s1", rng.randrange(1, 3))],
-        late: [draw_pair(rng, "s2", 0)],
+        late: [draw_pair(rng, "s2", 0, away_week=1)],
     }
     forgiven = {term: [week for week in range(WEEKS) if rng.random() < 0.4] for term in pairs}
     for week in range(WEEKS):
@@ -295,6 +338,7 @@ def test_two_classes_and_a_copy_with_the_defaults(
         for term, (homework, exam) in work.items():
             for student in (one for pair in pairs[term] for one in pair if one.first_week == week):
                 term.enrol(student)
+            term.come_and_go(week)
             term.do_homework(week, homework)
             term.play_week(week, exam)
             if week in forgiven[term] and term.attempts[week]:
