@@ -9,6 +9,7 @@ who does the same but skips one more piece of work. Times are minutes since an e
 """
 
 import re
+from collections import Counter
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from decimal import Decimal
@@ -17,10 +18,9 @@ from statistics import mean
 
 import pytest
 from bs4 import BeautifulSoup
-from django.db import connection
 
 from academy.classes import join_requests, members, sections
-from academy.gradebook import categories, consistency, final_grades
+from academy.gradebook import categories, consistency, final_grades, undecided
 from academy.planning import copies, section_dates
 from academy.quiz_management import graded_items, releases, scheduling
 from academy.quizzes import tasks
@@ -31,6 +31,7 @@ from lessons.content import privacy
 from lessons.content.route_lines import Line
 from lessons.publishing import revisions
 from tests import rule_cases
+from tests.clock import travel_logged_in
 from tests.grade_cases import add_marked_column, mark
 from tests.job_cases import work_off
 from tests.quiz_source import VOTES, quiz_of
@@ -42,11 +43,6 @@ BEFORE_MARKING, AFTER_MARKING = 1, 6
 NUMBER = "70012345"
 ESSAY = 2 * WEEKS  # the last piece of work is a column by hand
 GIVEAWAYS = ("Two majorities share a server", "Two candidates could", "Three of five is the least")
-DATED_COLUMNS = """
-    SELECT table_name, string_agg(format('%1$I = %1$I - %%(by)s', column_name), ', ')
-    FROM information_schema.columns
-    WHERE data_type = 'timestamp with time zone' AND table_name ~ '^(quizzes|gradebook|classes)_'
-    GROUP BY 1"""
 
 
 @dataclass(frozen=True)
@@ -137,20 +133,10 @@ class Term:
         self.person, self.as_user = person, as_user
         self.ines, self.users, self.attempts = as_user(instructor), {}, {}
         categories.add_defaults(school)
-        with connection.cursor() as cursor:
-            cursor.execute(DATED_COLUMNS)
-            updates = (f"UPDATE {table} SET {columns}" for table, columns in cursor.fetchall())
-            self.shift = "; ".join(updates)
 
     def wait(self, minutes):
-        """The database's clock decides, so everything that has happened moves into the past."""
         self.mark_what_has_ended()
-        with connection.cursor() as cursor:
-            cursor.execute("SET session_replication_role = replica")  # the logs are append-only
-            cursor.execute(
-                connection.ops.compose_sql(self.shift, {"by": timedelta(minutes=minutes)})
-            )
-            cursor.execute("RESET session_replication_role")
+        travel_logged_in(self.ines, timedelta(minutes=minutes))
 
     def mark_what_has_ended(self):
         tasks.end_attempts()
@@ -358,6 +344,9 @@ def check_grades(term, pairs, forgiven, rng):
             mark(essay, user, rng.randrange(101))
             mark(essay, user, student.work[ESSAY])  # a correction
 
+    groups = undecided.list_groups(term.school)
+    away = [entry.enrolment.user for one in groups if one.cause == "away" for entry in one.entries]
+    assert Counter(away) == {user: 2 for one, user in term.users.items() if one.away_week >= 0}
     grades = term.finalise()
     assert consistency.check_class(term.school).differences == []
     assert [twin for student, twin in pairs if grades[twin] > grades[student]] == []
