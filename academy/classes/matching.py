@@ -236,8 +236,7 @@ def list_unconfirmed_usernames(school_class: SchoolClass) -> set[str]:
 def guess_lines(school_class: SchoolClass, lines: QuerySet[Invitation] | None = None) -> Guesses:
     """Guesses which members and applicants belong to these lines, or else to all unproven ones."""
     lines = select_unproven(school_class) if lines is None else lines
-    lines = lines.select_related("used_by__user", "claimed_by__user").prefetch_related("ruled_out")
-    if not (ordered := names.by_last_name(lines)):
+    if not lines.exists():
         return Guesses(())
     applicants = school_class.join_requests.filter(user__is_active=True).select_related("user")
     by_key: dict[tuple[str, object], list[Person]] = {}
@@ -245,7 +244,9 @@ def guess_lines(school_class: SchoolClass, lines: QuerySet[Invitation] | None = 
     for person in people:
         for key in list_keys(person):
             by_key.setdefault(key, []).append(person)
-    places = Vacancies(school_class)
+    lines = lines if people else lines.exclude(claimed_by=None)  # as for most of a term
+    lines = lines.select_related("used_by__user", "claimed_by__user").prefetch_related("ruled_out")
+    places, ordered = Vacancies(school_class), names.by_last_name(lines)
     found = [guess for line in ordered for guess in guess_people(line, by_key, places)]
     best = {guess.person: rank_guess(guess) for guess in sorted(found, key=rank_guess)}
     return Guesses(guess for guess in found if rank_guess(guess) == best[guess.person])

@@ -117,7 +117,13 @@ def check_make_ups(by_column: ByColumn) -> Check:
         title="Make-ups ahead",
         consequence="Their results count only after you update the final grades.",
         links=[
-            link_quiz(column, "students", listed(names))
+            Link(
+                column.title,
+                reverse(
+                    "grants:list", args=[column.school_class_id], query={"for": column.schedule_id}
+                ),
+                listed(names),
+            )
             for column, students in by_column.items()
             if (names := list_expected(students))
         ],

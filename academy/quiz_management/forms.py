@@ -3,6 +3,7 @@ out as moments in UTC.
 """
 
 from collections.abc import Iterator
+from copy import copy
 from datetime import datetime
 from decimal import Decimal
 from typing import Any, cast
@@ -21,9 +22,7 @@ from academy.quiz_management.fields import ExactField, ReasonField, WholeField
 from academy.quizzes.models import Mode, QuizSchedule
 from academy.quizzes.models.schedules import (
     ATTEMPTS_MAX,
-    GRACE_S,
     TIME_LIMIT_S_MAX,
-    Aggregate,
     FixedKeys,
     Results,
 )
@@ -37,10 +36,9 @@ from lessons.routes.steps import list_cards
 GRACE_S_MAX = 600
 REOPENED_MINUTES_MAX = 7 * 24 * 60
 DATES = ("opens_at", "due_at", "closes_at")
-OF_EXAMS = (
-    *("mode", "networks", "time_limit", "attempts_max", "aggregate"),
-    *("shuffle", "shuffle_choices", "results"),
-)
+# The settings of an exam that are stored as they are entered. Their defaults are the model's.
+SETTINGS = ("grace_s", "attempts_max", "aggregate", "shuffle", "shuffle_choices", "results")
+OF_EXAMS = ("mode", "networks", "time_limit", *SETTINGS)
 POINTS_MAX = Decimal("999999.99")
 
 
@@ -122,7 +120,7 @@ class SittingForm(OnTheClassClock):
         return {"mode": data["mode"], "networks": data["networks"]} if data.get("mode") else {}
 
 
-class ScheduleForm(SittingForm):
+class ScheduleForm(SittingForm, forms.ModelForm):  # type: ignore[misc]
     closes_now = False  # whether what was typed closes a quiz that is open
     quiz = forms.ChoiceField(
         label="Quiz",
@@ -142,7 +140,6 @@ class ScheduleForm(SittingForm):
         GRACE_S_MAX,
         "seconds",
         label="Grace period in seconds",
-        initial=GRACE_S,
         help_text="Answers that arrive within this time after the end still count.",
     )
     attempts_max = WholeField(
@@ -151,19 +148,7 @@ class ScheduleForm(SittingForm):
         "attempts",
         label="Attempts",
         required=False,
-        initial=1,
         help_text="Leave this empty for any number.",
-    )
-    aggregate = forms.ChoiceField(
-        label="Which attempt counts", choices=Aggregate.choices, initial=Aggregate.BEST
-    )
-    shuffle = forms.BooleanField(
-        label="Shuffle the questions and their choices in each attempt",
-        required=False,
-        initial=True,
-    )
-    shuffle_choices = forms.BooleanField(
-        label="Shuffle the choices even if the questions keep their order", required=False
     )
     late_unit = forms.ChoiceField(
         label="Count lateness in",
@@ -172,9 +157,6 @@ class ScheduleForm(SittingForm):
         initial="days",
         help_text="A calendar day ends at the time of day at which the work is due, also when the "
         "clocks change.",
-    )
-    results = forms.ChoiceField(
-        label="Show the results", choices=Results.choices, initial=Results.RELEASE
     )
     points = ExactField(
         Decimal("0.01"),
@@ -193,6 +175,17 @@ class ScheduleForm(SittingForm):
         "shown and does not count.",
     )
 
+    class Meta:
+        model = QuizSchedule
+        fields = SETTINGS
+        labels = {
+            "aggregate": "Which attempt counts",
+            "shuffle": "Shuffle the questions and their choices in each attempt",
+            "shuffle_choices": "Shuffle the choices even if the questions keep their order",
+            "results": "Show the results",
+        }
+        help_texts = {"shuffle": ""}
+
     def __init__(
         self,
         school_class: SchoolClass,
@@ -204,7 +197,7 @@ class ScheduleForm(SittingForm):
         **kwargs: Any,
     ) -> None:
         kwargs["initial"] = initial_of(schedule, column) | {"quiz": quiz}
-        super().__init__(*args, **kwargs)
+        super().__init__(*args, instance=copy(schedule), **kwargs)  # validation changes it
         self.begin(school_class, schedule)
         self.is_homework = schedule.is_homework if schedule else is_homework
         self.quizzes = {} if schedule else {str(one.pk): one for one in free_quizzes(school_class)}
@@ -362,17 +355,7 @@ class ScheduleForm(SittingForm):
     def rules(self) -> dict[str, Any]:
         """Fields of the schedule."""
         data = self.cleaned_data
-        same = (
-            *DATES,
-            "grace_s",
-            "attempts_max",
-            "aggregate",
-            "shuffle",
-            "shuffle_choices",
-            "late",
-            "late_zone",
-            "results",
-        )
+        same = (*DATES, *SETTINGS, "late", "late_zone")
         if self.is_homework:
             return graded_items.HOMEWORK_RULES | {name: data[name] for name in same if name in data}
         return {name: data[name] for name in same} | {
@@ -384,17 +367,7 @@ class ScheduleForm(SittingForm):
 def initial_of(schedule: QuizSchedule | None, column: Column | None) -> dict[str, Any]:
     if schedule is None:
         return {}
-    names = (
-        "mode",
-        "networks",
-        "grace_s",
-        "attempts_max",
-        "aggregate",
-        "shuffle",
-        "shuffle_choices",
-        "results",
-    )
-    found = {name: getattr(schedule, name) for name in names}
+    found: dict[str, Any] = {"mode": schedule.mode, "networks": schedule.networks}
     found["time_limit"] = schedule.time_limit_s // 60 if schedule.time_limit_s else None
     found["late_unit"] = "hours" if schedule.late and not schedule.late_zone else "days"
     return found if column is None else found | {"points": column.points, "weight": column.weight}

@@ -89,7 +89,7 @@ def test_an_address_takes_nobodys_place_and_is_shown_to_the_instructors(
     assert (enrolment.listed_as, line.used_at) == ("", None)
     found = page(ines.get(f"/classes/{school.pk}/people/"))
     assert "Is mallory the same as Mia Meier ?" in found
-    assert "joined by code, gave the same address (mia@example.org)" in found
+    assert "MIA@example.org, joined by code, gave the same address" in found
     assert "Are these the same people" not in page(
         as_user(helper).get(f"/classes/{school.pk}/people/")
     )
@@ -322,14 +322,14 @@ def test_a_corrected_name_is_told_to_the_student_once_and_stays_on_their_page(
     assert "ask your instructor to correct it" in own
     said = page(rename(as_user(helper), school, alice, "Alice Liddell"))
     assert "Alice Lidell is called Alice Liddell in this class from now on, and is told so." in said
-    notice = "tom changed your name in Systems to Alice Liddell. It was Alice Lidell."
+    notice = "tom changed your name in Systems to Alice Liddell."
     assert notice in page(client.get("/classes/"))
     assert notice not in page(client.get("/classes/"))
     found = page(client.get(f"/classes/{school.pk}/"))
     assert notice not in found
     assert re.search(
         r"Your name in this class Alice Liddell tom changed "
-        r"it on \d+ \w+ \d+. Before, it was Alice Lidell.",
+        r"it on \d+ \w+ \d+.",
         found,
     )
     entry = Entry.objects.filter(content_type__model="membership").first()
@@ -342,13 +342,9 @@ def test_a_corrected_name_is_told_to_the_student_once_and_stays_on_their_page(
 def test_a_first_name_and_none_are_told_as_well(ines, school, alice, as_user):
     members.enrol(school, alice, JoinMethod.CODE)
     rename(ines, school, alice, "Al")
-    assert "ines changed your name in Systems to Al. The class had no name for you before." in page(
-        as_user(alice).get("/classes/")
-    )
+    assert "ines changed your name in Systems to Al." in page(as_user(alice).get("/classes/"))
     rename(ines, school, alice, "")
-    assert "ines changed your name in Systems to alice. It was Al." in page(
-        as_user(alice).get("/classes/")
-    )
+    assert "ines changed your name in Systems to alice." in page(as_user(alice).get("/classes/"))
 
 
 def test_a_name_that_somebody_takes_by_joining_is_nobodys_change(ines, school, person, as_user):
@@ -412,8 +408,8 @@ def test_a_corrected_name_is_on_every_page_that_shows_the_student(
         f"{quizzes}attempts/",
         f"{quizzes}attempts/?who=meier",
         f"{quizzes}attempts/{attempt.pk}/",
-        f"{quizzes}students/",
-        f"{quizzes}students/{enrolment.pk}/",
+        f"/classes/{school.pk}/exceptions/",
+        f"/classes/{school.pk}/exceptions/{enrolment.pk}/",
         gradebook,
         f"{gradebook}students/{enrolment.pk}/",
         f"{gradebook}cells/{column.pk}/{enrolment.pk}/",

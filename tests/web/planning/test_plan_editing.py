@@ -33,6 +33,7 @@ from lessons.models import Audience, Lesson, Quiz
 from lessons.publishing import revisions
 from lessons.routes import files
 from lessons.routes.steps import Step
+from tests import grade_reviews
 from tests.clock import travel, travel_logged_in
 from tests.quiz_source import VOTES, quiz_of
 from tests.tiers import repeats
@@ -437,7 +438,9 @@ def test_leaving_a_section_reopens_nothing_and_shows_no_key(
     travel_logged_in(ines.client, berlin(3, 18))
     address = f"/classes/{ines.school.pk}/sections/{evening.pk}/{action}/"
     sent = {"student": Membership.objects.get(user=alice).pk}
-    assert "closed for 1 student, and stays" in ines.client.post(address, sent, follow=True).text
+    review = ines.client.post(address, sent, review=False)
+    assert "has closed for them, and stays closed" in review.text
+    grade_reviews.confirm(ines.client, review)
     rules = policy.for_user(schedule, alice)
     assert (rules.closes_at, rules.attempts_max) == (berlin(3, 17), 5)
     assert not rules.shows("key", berlin(3, 18)) and rules.shows("key", berlin(3, 20))
