@@ -21,7 +21,7 @@ from labs.models import Run
 from labs.pages.gallery import build_page_context
 from labs.pages.json_api import body_of, json_view, seen
 from labs.pages.player import player_context
-from labs.runs import RunRequestRefused, copies, files, known_labs, lineage
+from labs.runs import RunRequestRefused, copies, expiry, files, known_labs, lineage
 from labs.runs.rights import rights, why_no_sharing
 from labs.users import LoggedInRequest, ensure_user
 
@@ -106,6 +106,11 @@ def duplicate(request: LoggedInRequest, run_id: uuid.UUID) -> HttpResponse:
 @require_POST
 def delete(request: LoggedInRequest, run_id: uuid.UUID) -> HttpResponse:
     run = mine(request, run_id)
+    if not expiry.select_disposable().filter(pk=run.pk).exists():
+        messages.error(
+            request, f"“{run}” is part of graded work, so it stays as long as its class."
+        )
+        return redirect("labs:runs")
     told = f"“{run}” was deleted."
     if run.shared:
         told += " Its link no longer works, and its viewers' copies are gone."

@@ -206,7 +206,7 @@ def test_an_instructor_accepts_late_answers(page, live_site, scheduled, monkeypa
                 lifecycle.save(attempt.pk, attempt.user, 1, lifecycle.Sent(answer="b", base_rev=0))
     log_in(page, live_site, User.objects.get(username="ines"))
     page.goto(f"{live_site}/classes/{school_class.pk}/quizzes/{scheduled.pk}/attempts/")
-    page.get_by_role("link", name="Slow periods and late answers").click()
+    page.get_by_role("link", name="Outages and late answers").click()
     page.get_by_role("button", name="Accept the ticked answers").click()
     expect(page.get_by_text("The late answers of 2 attempts count now")).to_be_visible()
     assert Attempt.objects.filter(continues__in=attempts, items__draft="b").count() == 2

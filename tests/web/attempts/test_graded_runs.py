@@ -46,6 +46,13 @@ def test_the_tries_of_an_attempt_stay_with_their_branches(item, alice, bob):
     assert list_survivors() == {begun, branch}
 
 
+def test_a_student_cannot_delete_a_try_of_graded_work(item, alice, as_user):
+    begun = challenges.begin(item, alice)
+    for run in Run.objects.all():
+        as_user(alice).post(f"/runs/{run.pk}/delete/")
+    assert list(Run.objects.all()) == [begun]
+
+
 def test_a_recording_that_a_mark_names_stays_until_its_class_goes(item, alice, monkeypatch):
     graded, attempt = record(alice), item.attempt
     lifecycle.submit(attempt.pk, alice, attempt.submit_key, {})

@@ -121,7 +121,7 @@ def test_late_days_are_calendar_days_and_the_cut_off_is_shown(
     assert shown in as_user(alice).get("/quizzes/clocks/").text
     rules = policy.for_user(QuizSchedule.objects.get(), alice)
     cut_off = rules.due_at + timedelta(hours=hours)
-    moments = (cut_off, cut_off + timedelta(seconds=1))
+    moments = (cut_off + timedelta(seconds=59), cut_off + timedelta(seconds=60))
     assert [rules.credit(Attempt(submitted_at=at)) for at in moments] == [Decimal("0.8"), 0]
 
 
