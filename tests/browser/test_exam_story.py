@@ -9,21 +9,19 @@ from datetime import timedelta
 from fractions import Fraction
 
 import pytest
-from django.db import transaction
-from django.db.models import DateTimeField, F
 from django.utils import timezone
 from playwright.sync_api import expect
 
 from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import JoinMethod, SchoolClass
-from academy.planning import copies, editing
+from academy.planning import editing
 from academy.quizzes.attempts import changes
-from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule, RoomEvent
-from academy.quizzes.schedules.placements import DATES
+from academy.quizzes.models import Attempt
 from tests.browser.axe import check_page
 from tests.browser.people import Person
 from tests.browser.quiz_page import saved
+from tests.clock import travel
 from tests.lab_page import log_in
 from tests.quiz_source import VOTES, keyed
 from tests.web.exams.small_bank import publish, write_sum
@@ -51,16 +49,9 @@ def calculate_grade(paper):
     return float(round(curved, 2)) if paper else 0
 
 
-@transaction.atomic
 def let_pass(minutes):
-    """The database's clock cannot be set, so everything moves into the past instead."""
-    span = timedelta(minutes=minutes)
-    for rules in PolicyOverride.objects.order_by("user_id", "-pk").distinct("user_id"):
-        dates = {name: at - span for name in DATES if (at := getattr(rules, name))}
-        copies.clone(rules, **dates)  # the table is append-only
-    for model in (QuizSchedule, Attempt, RoomEvent):
-        names = [field.name for field in model._meta.fields if isinstance(field, DateTimeField)]
-        model.objects.update(**{name: F(name) - span for name in names})
+    """Open pages count down by the browser's clock, so they are told."""
+    travel(timedelta(minutes=minutes))
     changes.announce_attempts(list(Attempt.objects.values_list("pk", flat=True)))
 
 
@@ -135,8 +126,6 @@ def school(live_site, settings):
     editing.start(school, make_route("short", "page 9.1/a"), timezone.now().date(), 1)
     for name in PAPERS:
         members.enrol(school, User.objects.create_user(name), JoinMethod.CODE)
-    # `let_pass` moves the exam into the past, and nobody must seem to have joined after it.
-    school.memberships.update(agreed_at=timezone.now() - timedelta(days=1))
     return school
 
 

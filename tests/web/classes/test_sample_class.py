@@ -90,6 +90,7 @@ def test_strangers_are_refused_and_real_classes_stay(instructor, ines, alice, as
     assert SchoolClass.objects.count() == 2
 
 
+@pytest.mark.full
 def test_it_has_work_to_do_and_leaves_no_trace(instructor, ines):
     course.put_course(searchable=False)
     before, bank = course.counts(), set(access.select_listed(instructor).values_list("current"))

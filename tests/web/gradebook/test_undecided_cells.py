@@ -258,12 +258,14 @@ def test_a_late_joiner_is_not_told_that_she_missed_the_work(as_user, school, cle
             assert page.select(".work-list .work-chip")[-1].text == chip
 
 
-def test_an_unmarked_second_attempt_holds_back_the_first(ines, school, quiz, alice):
+def test_an_unmarked_second_attempt_is_asked_about_while_the_first_counts(
+    ines, school, quiz, alice
+):
     hand_in(quiz, "alice", "b")
     leave_unmarked(quiz, alice)
-    assert read_totals(school)[0] == "90 %"
-    decide(ines, school, "keep")
     assert read_totals(school)[0] == "95 %"
+    decide(ines, school, "keep")
+    assert read_totals(school)[0] == "95 %" and not undecided.list_groups(school)
 
 
 @pytest.mark.parametrize(("choice", "total"), [("lift", "95 %"), ("keep", "50 %")])

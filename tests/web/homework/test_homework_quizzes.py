@@ -18,6 +18,7 @@ from academy.quizzes.models import Attempt, QuizSchedule
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests import rule_cases
+from tests.clock import travel
 from tests.quiz_source import (
     ESSAY,
     LONG,
@@ -132,6 +133,7 @@ def test_one_answer_counts_in_both_of_a_students_classes(homework, taught, alice
 def test_a_late_result_counts_only_if_it_is_worth_more(homework, alice, kept, earned):
     practise(alice, votes="b")
     QuizSchedule.objects.update(due_at=timezone.now(), late=[[24, kept]], late_zone="")
+    travel(timedelta(minutes=1))
     practise(alice, long="150")
     assert read_mark(homework, alice) == earned
 

@@ -19,7 +19,8 @@ from tests.quiz_source import VOTES, quiz_of
 pytestmark = [pytest.mark.django_db, pytest.mark.clock("2027-01-04")]
 
 ASKED = {"name", "time_zone", "opens_on", "closes_on"}  # the form has them, or they follow from it
-COPIED_FIELDS = {"shows_progress": False}  # with a value that is not the default
+# With a value that is not the default.
+COPIED_FIELDS = {"shows_progress": False, "assistants_grant_dates": False}
 COPIED_TABLES = {
     "classes.Section",
     "exams.Exam",

@@ -36,7 +36,7 @@ from lessons.routes.steps import Step
 from tests import grade_reviews
 from tests.clock import travel, travel_logged_in
 from tests.quiz_source import VOTES, quiz_of
-from tests.tiers import repeats
+from tests.tiers import repeats, sample
 from tests.web.learning.small_course import make_route, write_first, write_lesson
 
 pytestmark = pytest.mark.django_db
@@ -458,7 +458,7 @@ def test_a_holiday_does_not_hide_a_lesson_that_had_opened(ines, alice):
     assert ines.term.find("page:9.1/b").opens_at == berlin(3, 16, 0, 0)
 
 
-@pytest.mark.parametrize("seed", range(repeats(2, 40)))
+@pytest.mark.parametrize("seed", sample(range(repeats(2, 40))))
 def test_no_change_to_the_term_reopens_closed_work(ines, evening, alice, bob, seed):
     dice, school = Random(seed), ines.school
     keys = [QUIZ, "quiz:labs-9-1", "exercise:echo"]

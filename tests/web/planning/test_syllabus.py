@@ -17,6 +17,7 @@ from tests.web.course.course_text import LESSONS
 COURSE = outline_texts({lesson.number: lesson.text for lesson in LESSONS})
 
 
+@pytest.mark.full
 @pytest.mark.clock("2027-01-04")
 def test_each_of_twelve_weeks_reads_one_lesson_and_is_named_after_it(taught, as_user, instructor):
     put_course(searchable=False)

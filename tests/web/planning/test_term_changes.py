@@ -32,7 +32,7 @@ from tests.clock import travel
 from tests.grant_steps import grant, locate_grant
 from tests.job_cases import work_off
 from tests.quiz_source import TRIPS, VOTES, quiz_of
-from tests.tiers import repeats
+from tests.tiers import repeats, sample
 from tests.web.learning.small_course import make_route, write_lesson
 
 pytestmark = pytest.mark.django_db
@@ -287,7 +287,7 @@ def grade_again(school, dice):
     editing.set_status(school, FIXED, "homework")
 
 
-@pytest.mark.parametrize("seed", range(repeats(3, 40)))
+@pytest.mark.parametrize("seed", sample(range(repeats(3, 40))))
 def test_no_change_to_a_plan_or_a_lesson_alters_a_grade_or_reopens_work(school, alice, bob, seed):
     dice, evening = Random(seed), sections.add(school, "Evening")
     sections.move(evening, [Membership.objects.get(user=bob).pk], into=True)

@@ -178,7 +178,7 @@ def test_settings_members_roles_and_dates_of_a_class_are_told(as_user, instructo
     client = as_user(instructor)
     client.post(
         f"/classes/{school.pk}/settings/",
-        {"name": "Renamed", "time_zone": "UTC", "opens_on": "", "closes_on": ""},
+        {"name": "Renamed", "time_zone": "UTC", "assistants_grant_dates": "on"},
     )
     assert last("schoolclass").changes == {"name": ["Systems", "Renamed"]}
     client.post(f"/classes/{school.pk}/members/", {"username": "alice", "role": "student"})

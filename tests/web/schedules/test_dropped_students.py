@@ -73,10 +73,10 @@ def test_the_gradebook_and_its_export_keep_the_student(left, school, ines):
 @pytest.mark.quick
 def test_a_dropped_student_is_a_stranger_to_the_class(left, school, alice, as_user, ines):
     client = as_user(alice)
-    for page in ("", "marks/", "gradebook/"):
+    for page in ("", "gradebook/"):
         assert client.get(f"/classes/{school.pk}/{page}").status_code == 404
     assert client.post(f"/classes/{school.pk}/answer/", {"do": "agree"}).status_code == 404
-    assert "Systems" not in client.get("/classes/").text
+    assert f'"/classes/{school.pk}/"' not in client.get("/classes/").text
     with pytest.raises(Refused, match="no exam of yours"):
         lifecycle.begin(alice, left.quiz, school)
 

@@ -163,7 +163,6 @@ def values(own):
         "schedule": [schedule.pk],
         "column": [schedule.column.pk],
         "invitation": [1],
-        "claimant": [1],
         "join_request": [1],
         "course": [1],
         "section": [1],
