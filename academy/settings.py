@@ -488,19 +488,15 @@ SOCIALACCOUNT_ADAPTER = "academy.accounts.sso.provider.SocialAccountAdapter"
 
 SITE_URL = local("SITE_URL").rstrip("/")  # for links, which no request may choose
 DEFAULT_FROM_EMAIL = local("EMAIL_FROM")
-EMAIL_HOST, EMAIL_PORT, EMAIL_HOST_USER, EMAIL_HOST_PASSWORD, _scheme = mail_server.parse(
-    local("EMAIL_URL")
-)
-EMAIL_USE_TLS, EMAIL_USE_SSL = _scheme == "smtp+tls", _scheme == "smtp+ssl"
-EMAIL_TIMEOUT = 10
-EMAIL_BACKEND = env.str("EMAIL_BACKEND", "django.core.mail.backends.dummy.EmailBackend")
-if EMAIL_HOST:
-    EMAIL_BACKEND = "academy.mail.smtp.EmailBackend"
-    if "@" not in DEFAULT_FROM_EMAIL or not SITE_URL.startswith(("https://", "http://")):
-        raise ImproperlyConfigured(
-            "EMAIL_URL needs EMAIL_FROM, such as academy@example.org, and SITE_URL, such as "
-            "https://academy.example.org."
-        )
+_mail_server = mail_server.parse(local("EMAIL_URL"))
+MAIL_HOST = _mail_server.host  # empty: the site sends no mail
+_mail_backend = env.str("EMAIL_BACKEND", "django.core.mail.backends.dummy.EmailBackend")
+MAILERS = {"default": _mail_server.mailer if MAIL_HOST else {"BACKEND": _mail_backend}}
+if MAIL_HOST and not ("@" in DEFAULT_FROM_EMAIL and SITE_URL.startswith(("https://", "http://"))):
+    raise ImproperlyConfigured(
+        "EMAIL_URL needs EMAIL_FROM, such as academy@example.org, and SITE_URL, such as "
+        "https://academy.example.org."
+    )
 
 # --- Pages ---
 LANGUAGE_CODE = "en"
@@ -563,11 +559,14 @@ if SECURE_HSTS_PRELOAD and not (SECURE_HSTS_INCLUDE_SUBDOMAINS and SECURE_HSTS_S
         "because the browsers' preload list accepts no other header."
     )
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https") if HTTPS else None
-SILENCED_SYSTEM_CHECKS = (
-    ["security.W005", "security.W021"]
-    if HTTPS
-    else ["security.W004", "security.W008", "security.W012", "security.W016"]
-)
+SILENCED_SYSTEM_CHECKS = [
+    "mail.E001",  # a site may do without mail
+    *(
+        ["security.W005", "security.W021"]
+        if HTTPS
+        else ["security.W004", "security.W008", "security.W012", "security.W016"]
+    ),
+]
 
 UNFOLD = {
     "SITE_TITLE": "academy.brand.memory.get_site_name",

@@ -7,7 +7,7 @@ from academy.accounts import policy
 def connections(request: HttpRequest) -> dict[str, object]:
     """Which of the school's systems the operator has configured, and the login policy."""
     return {
-        "sends_mail": bool(settings.EMAIL_HOST),
+        "sends_mail": bool(settings.MAIL_HOST),
         "sso_name": settings.OIDC_NAME if settings.OIDC_ISSUER else "",
         "allows_signup": policy.allows_signup(),
         "allows_guests": policy.allows_guests(),

@@ -66,7 +66,7 @@ class SignupForm(Plain, allauth_forms.SignupForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         limit(self.fields["username"], NAME_LENGTH_MAX)
-        if settings.EMAIL_HOST:
+        if settings.MAIL_HOST:
             self.fields["email"].help_text = EMAIL_HELP
 
     def custom_signup(self, request: HttpRequest, user: User) -> None:

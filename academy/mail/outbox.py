@@ -12,7 +12,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.core.cache import cache
-from django.core.mail import get_connection
+from django.core.mail import mailers
 from django.utils import timezone
 
 from academy.jobs.models import Job
@@ -41,7 +41,7 @@ REPAIRABLE_WORDS = re.compile(
 
 
 def is_on() -> bool:
-    return bool(settings.EMAIL_HOST)
+    return bool(settings.MAIL_HOST)
 
 
 def queue(messages: Sequence[Message], sender: str) -> None:
@@ -80,7 +80,7 @@ def deliver(message: Message) -> tuple[str, str]:
     state: str = State.WAITING
     try:
         # Connects first, because composing replaces an invitation's link.
-        with outside.call(settings.EMAIL_HOST), get_connection() as connection:
+        with outside.call(settings.MAIL_HOST), mailers.default as connection:
             mail = letters.compose(message)
             state = State.SENT if mail and connection.send_messages([mail]) else State.DROPPED
     except OSError as error:  # smtplib's errors too

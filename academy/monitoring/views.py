@@ -76,7 +76,7 @@ def page(request: HttpRequest) -> HttpResponse:
     minutes, newest = period_of(request), request.GET.get("order") == "newest"
     context: dict[str, Any] = {"periods": PERIODS, "minutes": minutes, "newest": newest}
     context["version"] = VERSION
-    context |= {"alerts": load_state(), "has_mail_server": bool(settings.EMAIL_HOST)}
+    context |= {"alerts": load_state(), "has_mail_server": bool(settings.MAIL_HOST)}
     try:
         context |= {"backup": read_status(), "backups_max": settings.BACKUP_KEEP}
         context |= chart_data(60 * int(minutes)) | trace_rows(60 * int(minutes), newest)

@@ -1,11 +1,12 @@
 """The address of the mail server, as the setting EMAIL_URL gives it."""
 
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import unquote, urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
 PORTS = {"smtp": 25, "smtp+tls": 587, "smtp+ssl": 465}
+TIMEOUT_S = 10
 
 
 class MailServer(NamedTuple):
@@ -14,6 +15,20 @@ class MailServer(NamedTuple):
     user: str = ""
     password: str = ""
     scheme: str = "smtp"
+
+    @property
+    def mailer(self) -> dict[str, Any]:
+        """Its entry in the setting MAILERS."""
+        options = {
+            "host": self.host,
+            "port": self.port,
+            "username": self.user,
+            "password": self.password,
+            "use_tls": self.scheme == "smtp+tls",
+            "use_ssl": self.scheme == "smtp+ssl",
+            "timeout": TIMEOUT_S,
+        }
+        return {"BACKEND": "academy.mail.smtp.EmailBackend", "OPTIONS": options}
 
 
 def parse(url: str) -> MailServer:

@@ -476,7 +476,7 @@ def test_an_old_draft_does_not_replace_a_colleagues_mark_unasked(essay, page, in
 
 @pytest.mark.full
 def test_an_announcement_is_kept_until_it_is_sent(page, served, ines, settings):
-    settings.EMAIL_HOST = "127.0.0.1"  # the class has nobody to mail
+    settings.MAIL_HOST = "127.0.0.1"  # the class has nobody to mail
     school = members.open_class(ines, SchoolClass(name="Systems"))
     page.goto(f"{served}/classes/{school.pk}/announcements/")
     page.get_by_label("Subject").fill("The exam")

@@ -62,7 +62,7 @@ SETTINGS = {
     "s.SESSION_COOKIE_SECURE": True,
     "s.CSRF_TRUSTED_ORIGINS": ["https://academy.example.org"],
     "s.ALLAUTH_TRUSTED_PROXY_COUNT": 2,
-    "s.EMAIL_BACKEND": "django.core.mail.backends.console.EmailBackend",
+    "s.MAILERS['default']['BACKEND']": "django.core.mail.backends.console.EmailBackend",
     "s.LOGGING['root']['level']": "ERROR",
     "s.DEBUG": True,
     "str(s.LOCAL_DIR)": "/somewhere/local",

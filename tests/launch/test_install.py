@@ -137,7 +137,7 @@ def test_running_exams_are_named_before_it_asks(install, monkeypatch, capsys, op
 
 
 def test_a_jail_that_cannot_work_is_named_with_its_remedy(monkeypatch, settings, capsys):
-    settings.EMAIL_HOST = "mail.example.org"
+    settings.MAIL_HOST = "mail.example.org"
     refusal = Availability(None, "No Landlock.", "Enable it.")
     monkeypatch.setattr("labs.live.sandbox_workers.status", lambda: refusal)
     monkeypatch.setattr("labs.runs.real_queue.status", lambda: Availability("server"))

@@ -11,7 +11,7 @@ from datetime import timedelta
 from smtplib import SMTPDataError, SMTPRecipientsRefused, SMTPResponseException
 
 from django.conf import settings
-from django.core.mail import EmailMessage, get_connection
+from django.core.mail import EmailMessage, mailers
 from django.db import Error
 from django.template.loader import render_to_string
 from django.utils import timezone
@@ -28,15 +28,6 @@ RETRY_AFTER = timedelta(minutes=2)
 REFUSAL_RETRY_AFTER = timedelta(days=1)
 END_RETRIED_FOR = timedelta(days=3)
 ERROR_LENGTH_MAX = 300
-MAIL_SETTINGS = (
-    "EMAIL_HOST",
-    "EMAIL_PORT",
-    "EMAIL_HOST_USER",
-    "EMAIL_HOST_PASSWORD",
-    "EMAIL_USE_TLS",
-    "EMAIL_USE_SSL",
-    "DEFAULT_FROM_EMAIL",
-)
 
 
 def refresh_recipients(state: State) -> None:
@@ -48,7 +39,7 @@ def refresh_recipients(state: State) -> None:
 
 def list_unmailed(state: State, alert: Alert) -> list[str]:
     is_expired = alert.ended_at and timezone.now() - alert.ended_at > END_RETRIED_FOR
-    if is_expired or not settings.EMAIL_HOST:
+    if is_expired or not settings.MAIL_HOST:
         return []
     return [address for address in state.recipients if address not in alert.mailed_to]
 
@@ -73,7 +64,7 @@ def send_due_mail(state: State) -> None:
 
 
 def forget_outdated_refusals(state: State, alerts: list[Alert]) -> None:
-    values = repr([getattr(settings, name) for name in MAIL_SETTINGS])
+    values = repr([settings.MAILERS, settings.DEFAULT_FROM_EMAIL])
     digest = salted_hmac(__name__, values, algorithm="sha256").hexdigest()
     for alert in alerts:
         alert.refused_at = {
@@ -85,7 +76,7 @@ def forget_outdated_refusals(state: State, alerts: list[Alert]) -> None:
 
 
 def deliver(state: State, due: list[tuple[Alert, str]]) -> None:
-    with outside.call(settings.EMAIL_HOST), get_connection() as connection:
+    with outside.call(settings.MAIL_HOST), mailers.default as connection:
         for alert, address in due:
             try:
                 connection.send_messages([compose_mail(alert, address)])

@@ -8,6 +8,7 @@ import threading
 
 from aiosmtpd.smtp import SMTP, AuthResult
 
+from academy.runtime.mail_server import MailServer
 from tests.job_cases import skip_pauses, work_off
 
 SITE, PASSWORD = "https://academy.example.org", "smtp-password-1"
@@ -51,12 +52,15 @@ def serve_inbox(settings):
     thread.start()
     starting = loop.create_server(lambda: SMTP(inbox, **options), sock=held)
     server = asyncio.run_coroutine_threadsafe(starting, loop).result()
-    settings.EMAIL_BACKEND = "academy.mail.smtp.EmailBackend"
-    settings.EMAIL_HOST, settings.EMAIL_PORT = held.getsockname()
-    settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD = "academy", PASSWORD
+    settings.MAIL_HOST, port = held.getsockname()
+    settings.MAILERS = {"default": MailServer(settings.MAIL_HOST, port, "academy", PASSWORD).mailer}
     settings.SITE_URL, settings.DEFAULT_FROM_EMAIL = SITE, "Academy <academy@example.org>"
     yield inbox
     loop.call_soon_threadsafe(server.close)
     loop.call_soon_threadsafe(loop.stop)
     thread.join()
     loop.close()
+
+
+def reconfigure(settings, **options):
+    settings.MAILERS["default"]["OPTIONS"] |= options

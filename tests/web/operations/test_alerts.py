@@ -30,6 +30,7 @@ from labs.live import stream
 from labs.models import Poster
 from labs.tasks import expire_posters
 from tests.clock import travel
+from tests.web.operations.mail_server import PASSWORD, reconfigure
 
 LOW, LOW_ENDED = "Warning: Disk space is low", "Resolved: Disk space is low"
 
@@ -185,10 +186,10 @@ def test_only_mail_that_failed_is_sent_again(server, person, settings):
     assert "Try later" in state.load_state().mail_error
     server.inbox.refusals = {}
     assert (server.run(3), server.inbox.mails[0]["To"]) == ([LOW], "ada@example.org")
-    password, settings.EMAIL_HOST_PASSWORD = settings.EMAIL_HOST_PASSWORD, "wrong"
+    reconfigure(settings, password="wrong")
     server.free = 50 * GB
     assert server.run(3) == []
-    settings.EMAIL_HOST_PASSWORD = password
+    reconfigure(settings, password=PASSWORD)
     assert server.run(3) == [LOW_ENDED] * 2
     assert state.load_state().ended == []
 
@@ -202,7 +203,7 @@ def test_a_permanent_refusal_is_tried_again_only_once_a_day(
     server.inbox.hangs_up = hangs_up
     monkeypatch.setattr(mail, "deliver", deliver := Mock(wraps=mail.deliver))
     server.free, server.inbox.refusals = GB, {"root@example.org": "550 No such user"}
-    settings.EMAIL_HOST_PASSWORD = password or settings.EMAIL_HOST_PASSWORD
+    reconfigure(settings, password=password or PASSWORD)
     assert (server.run(10), deliver.call_count) == ([], 1)
     assert ("535" if password else "550") in state.load_state().mail_error
     travel(timedelta(days=1), tick=False)

@@ -26,7 +26,7 @@ from lessons.models import Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import VOTES, quiz_of
 from tests.slow_server import trickling
-from tests.web.operations.mail_server import PASSWORD, SITE
+from tests.web.operations.mail_server import PASSWORD, SITE, reconfigure
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
@@ -134,7 +134,7 @@ def test_an_announcement_reaches_the_members_who_want_it(
 
 
 def test_mail_outlasts_every_kind_of_outage(inbox, alice, settings):
-    port = settings.EMAIL_PORT
+    usual = dict(settings.MAILERS["default"]["OPTIONS"])
     mailings.send_resets("alice")
 
     def waits(reason):
@@ -144,18 +144,18 @@ def test_mail_outlasts_every_kind_of_outage(inbox, alice, settings):
 
     with socket.socket() as broken:
         broken.bind(("127.0.0.1", 0))
-        settings.EMAIL_PORT = broken.getsockname()[1]
+        reconfigure(settings, port=broken.getsockname()[1])
         for _ in range(6):
             waits("could not be reached")
         broken.listen()
-        timeout, settings.EMAIL_TIMEOUT = settings.EMAIL_TIMEOUT, 0.05
+        reconfigure(settings, timeout=0.05)
         waits("does not answer")
-    settings.EMAIL_PORT, settings.EMAIL_TIMEOUT = port, timeout
+    reconfigure(settings, **usual)
     waits("does not answer")  # it is not even tried, so that no worker is held up
     cache.delete(outbox.SILENT)
-    settings.EMAIL_HOST_PASSWORD = "wrong"
+    reconfigure(settings, password="wrong")
     waits("535")
-    settings.EMAIL_HOST_PASSWORD = PASSWORD
+    reconfigure(settings, password=PASSWORD)
     inbox.refusals[alice.email] = "450 Greylisted"
     waits("450 Greylisted")
     inbox.refusals.clear()
@@ -206,7 +206,7 @@ def test_a_server_that_trickles_is_cut_off(inbox, alice, settings, monkeypatch):
     monkeypatch.setattr("academy.web.outside.CALL_S_MAX", 0.3)
     mailings.send_resets("alice")
     with trickling(b"220 ") as server:
-        settings.EMAIL_PORT = server.port
+        reconfigure(settings, port=server.port)
         assert (inbox.delivered(), server.finished) == ({}, [])
     assert Message.objects.values_list("state", "answer").get() == ("waiting", outbox.NO_ANSWER)
 

@@ -45,7 +45,7 @@ def test_site_administration_offers_only_what_opens(root, as_user, instructor, p
 
 
 def test_personal_pages_are_linked_from_the_account_and_the_progress(as_user, alice, settings):
-    settings.EMAIL_HOST = "localhost"
+    settings.MAIL_HOST = "localhost"
     for page, names in {
         "privacy:data": ("account_change_password", "mail:preferences", "exercises:tokens"),
         "progress": ("quizzes:mine", "labs:runs", "learning:review"),
