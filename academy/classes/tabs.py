@@ -72,7 +72,7 @@ def find_conditions(school_class: SchoolClass, may: Access) -> dict[str, bool]:
         "see": may.see,
         "manage": may.manage,
         "change": may.manage and not school_class.archived,
-        "mail": bool(settings.EMAIL_HOST),
+        "mail": bool(settings.MAIL_HOST),
     }
 
 

@@ -291,7 +291,7 @@ def test_a_message_reaches_only_those_who_are_ticked(
     assert "Tell me." in as_user(bob).get(board).text
     assert "Are you stuck?" not in as_user(bob).get("/").text
 
-    settings.EMAIL_HOST = "localhost"
+    settings.MAIL_HOST = "localhost"
     staff.post(write, form | {"to": list(behind)})
     assert "already been sent" in staff.post(write, form | {"to": list(behind)}).text
     work_off("default")

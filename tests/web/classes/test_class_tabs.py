@@ -41,7 +41,7 @@ STUDENT_PAGES = {"Overview": [], "Grades": [], "Gallery": [], "Announcements": [
 
 @pytest.fixture
 def school(taught, alice, bob, settings):
-    settings.EMAIL_HOST = "localhost"
+    settings.MAIL_HOST = "localhost"
     return taught(alice, bob)
 
 

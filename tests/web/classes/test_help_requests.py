@@ -92,7 +92,7 @@ def test_a_reply_returns_to_the_place_and_is_announced_until_it_is_read(hers, in
 
 
 def test_a_reply_is_announced_by_mail_unless_that_is_off(hers, ines, school, alice, settings):
-    settings.EMAIL_HOST = "mail.invalid"
+    settings.MAIL_HOST = "mail.invalid"
     school.memberships.update(email="member@school.example")
     ines.post(ask(hers), {"text": "Because."})
     Preferences.objects.create(user=alice, announcements=False)

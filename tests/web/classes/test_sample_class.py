@@ -177,7 +177,7 @@ def test_its_students_cannot_log_in_or_join_a_real_class(sample, client, adminis
 
 @pytest.mark.parametrize("is_sample", [True, False])
 def test_only_a_real_class_sends_mail(sample, instructor, settings, is_sample):
-    settings.EMAIL_HOST = "mail.invalid"  # the messages are only queued
+    settings.MAIL_HOST = "mail.invalid"  # the messages are only queued
     User.objects.update(email="somebody@example.org")
     SchoolClass.objects.update(is_sample=is_sample)
     mailings.announce(sample, instructor, "Welcome", "Hello")
@@ -206,7 +206,7 @@ def test_it_adds_nothing_to_the_statistics(few, instructor):
 def test_a_release_never_asks_it_for_a_regrade(few, instructor, monkeypatch):
     course.put_course(searchable=False)
     sample = build(instructor)
-    answered = AttemptItem.objects.filter(attempt__quiz__is_exam=False).exclude(draft=None)
+    answered = AttemptItem.objects.filter(attempt__quiz__is_exam=False).filter(draft__isnull=False)
     version = answered.filter(attempt__school_class=sample).first().question_version
     marks = set(GradeEvent.objects.values_list("pk", flat=True))
     monkeypatch.setattr(grader_changes, "find_affected", lambda *_: {version.question_id: marks})

@@ -150,7 +150,7 @@ def test_the_receipt_reads_no_question_and_does_not_poll(exam, alice, as_user):
 
 
 def test_the_reminder_follows_the_last_sitting(exam, attempt, ines, instructor, bob, settings):
-    settings.EMAIL_HOST = "mail.invalid"
+    settings.MAIL_HOST = "mail.invalid"
     instructor.email = "ines@example.org"
     instructor.save()
     overview, mails = f"/classes/{exam.school_class_id}/", Message.objects.filter(kind="release")
