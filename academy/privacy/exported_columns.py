@@ -240,7 +240,6 @@ SHAPES: dict[str, ExportedColumns] = {
                 "id",
                 "lesson",
                 "fingerprint",
-                "index_form",
                 "is_private",
                 "stands_alone",
                 "secret",

@@ -1,28 +1,8 @@
 """What the judge says of a design. All of it may be shown to the student."""
 
-import re
-from typing import Any
-
 import msgspec
 
 from labs.catalog.studio.design import Change, Design
-
-# Earlier releases put advice into these texts, and told of failed calls that no user noticed.
-WHAT_IF = re.compile(r" (Without it|Without autoscaling|With half of its|With \d+ of its).*")
-REMEDY = re.compile(r" With [^.]*, the same run meets the objectives\.")
-FAILED_THERE = re.compile(r" Up to [\d,]+ (simulated )?requests failed there \(“.*?”\)\.")
-
-
-def modernise(verdict: dict[str, Any]) -> dict[str, Any]:
-    """A stored verdict in the words that the judge uses now."""
-    days = [
-        day | {"cause": REMEDY.sub("", day.get("cause", ""))} for day in verdict.get("days", ())
-    ]
-    boxes = [
-        box | {"why": FAILED_THERE.sub("", WHAT_IF.sub("", box["why"]))}
-        for box in verdict.get("boxes", ())
-    ]
-    return verdict | {"days": days, "boxes": boxes}
 
 
 class Problem(msgspec.Struct, frozen=True, kw_only=True):

@@ -16,7 +16,7 @@ from lessons.access import readers
 from lessons.content import blocks, quizzes, text_limits
 from lessons.content.expiry import expiring_cache
 from lessons.content.problems import Problem
-from lessons.content.text import Text, parse, render_in_question
+from lessons.content.text import Text, render_in_question
 from lessons.course.outlines import may_read_quiz
 from lessons.diagrams.store import store_drawings
 from lessons.item_bank import fixed_predictions, public_questions
@@ -27,8 +27,7 @@ from lessons.questions import model, registry, rendering
 from lessons.questions.variants.variant import remove_feedback
 
 OWN_POINTS = "own_points"  # in what is dealt, if the assessment sets the question's points
-INDEXED = ("fingerprint", "words", "pages", "difficulty", "index_form")
-INDEX_FORM = 1  # raise it when the same source is rendered as other words
+INDEXED = ("fingerprint", "words", "pages", "difficulty")
 CACHED_MAX = 8_000  # in a process, at about 4 KB each; an exam for 300 has up to 6,000 variants
 NO_VARIANT = "<p>This question cannot be asked until its author corrects its formulas.</p>"
 
@@ -151,28 +150,13 @@ def has_fixed_key(question: model.Question) -> bool:
 
 
 def index_question(row: Question, question: model.Question) -> Question:
+    """If the same source is ever rendered as other words, a migration must index its rows again."""
     row.fingerprint, row.words = (
         fingerprint_question(question),
         rendering.summarise(question.prompt_html),
     )
     row.pages, row.difficulty = list(question.pages), question.difficulty or "medium"
-    row.index_form = INDEX_FORM
     return row
-
-
-def index_older_questions() -> None:
-    """Fills in what an earlier release did not store about its questions, or rendered otherwise."""
-    outdated = Q(fingerprint="") | Q(words="") | Q(index_form__lt=INDEX_FORM)
-    older = Question.objects.filter(outdated, type__in=registry.types())
-    lessons = Lesson.objects.filter(pk__in=older.values("lesson")).select_related("published")
-    texts = (parse(lesson.published.source) for lesson in lessons if lesson.published)
-    located = {question.uid: question for text in texts for question in locate_questions(text)}
-    rows = [
-        index_question(row, located.get(row.uid) or load_question(row.current))
-        for row in older.select_related("current__question")
-        if row.current
-    ]
-    Question.objects.bulk_update(rows, INDEXED)
 
 
 def hash_question(question: model.Question) -> str:

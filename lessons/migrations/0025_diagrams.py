@@ -1,6 +1,6 @@
 """Formulas and diagrams are rendered differently, and a question's fingerprint comes from that.
 
-The next import of the course indexes each question with an older `index_form` again.
+A later migration indexes each question with an older `index_form` again.
 """
 
 from django.db import migrations, models

@@ -47,8 +47,6 @@ class Question(models.Model):
     pages = models.JSONField(default=list, db_default=models.Value([], models.JSONField()))
     difficulty = models.CharField(max_length=6, default="medium", db_default="medium")
     words = models.TextField(default="", db_default="")  # its prompt as plain text
-    # The `question_store.INDEX_FORM` with which its words and its fingerprint were computed.
-    index_form = models.PositiveSmallIntegerField(default=0, db_default=0)
     # Divides its variants into those for practice and those for marks.
     secret = models.UUIDField(db_default=RandomUUID(), editable=False)
     # Whether it is a prediction that an earlier release dealt from public seeds.

@@ -1,6 +1,7 @@
 """Compares a restored database with its backup, row by row."""
 
 import json
+import re
 import zipfile
 from itertools import compress
 
@@ -19,12 +20,16 @@ MIGRATED = {
     "classes_schoolclass": "opens_on closes_on",
     "lessons_draft": "base saves",
     "lessons_lesson": "published_id",
-    "lessons_question": "is_private",
+    "lessons_question": "is_private index_form",
     "lessons_quiz": "is_exam",
     "quizzes_quizschedule": """
         practice_open extends_dates kept_slots stand_ins hides_variants score_when feedback_when
         key_when holds_results counts_gain attempts_max kept_versions marks_released_at""",
 }
+# These are computed again for the questions that were stored without `index_form`.
+INDEXED = {("lessons_question", name) for name in ("fingerprint", "words", "pages", "difficulty")}
+# The only change to a verdict: from its first outdated sentence to the end of that text.
+ADVICE = re.compile(rb' (Up to \d+ requests failed there|Without it,|With half of its)[^"]*')
 MADE_PRIVATE = rb":exam: true\n"  # the only change to the text of a draft
 
 
@@ -46,6 +51,7 @@ def count_kept_rows(backup, database_url, encrypted=()):
     changes = {}
     with zipfile.ZipFile(backup) as archive, psycopg.connect(database_url) as server:
         tables = json.loads(archive.read("manifest.json"))["tables"]
+        skipped |= set() if "index_form" in tables["lessons_question"]["columns"] else INDEXED
         for name, table in tables.items():
             stays = [(name, column) not in skipped for column in table["columns"]]
             lines = archive.read(f"tables/{name}.copy").splitlines()
@@ -59,6 +65,8 @@ def count_kept_rows(backup, database_url, encrypted=()):
                 found, kept = (
                     [row.replace(MADE_PRIVATE, b"") for row in one] for one in (found, kept)
                 )
+            if name == "studio_judgement":
+                kept = sorted(ADVICE.sub(b"", row) for row in kept)
             changes |= {} if found == kept else {name: set(found) ^ set(kept)}
     assert not changes, str(changes)
     return sum(table["rows"] for table in tables.values())

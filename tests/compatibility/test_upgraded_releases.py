@@ -44,6 +44,8 @@ def test_a_site_keeps_what_was_new_in_its_release(release, module, site, empty_d
         seeds = server.execute("SELECT value FROM academy_seedkey WHERE purpose = 'printed quiz'")
         own = hashlib.sha256(b"printed quiz" + archive.read("secret_key")).digest()
         assert seeds.fetchone() == (own,), "this machine has another SECRET_KEY"
+        unindexed = "SELECT uid FROM lessons_question WHERE fingerprint = '' OR pages = '[]'"
+        assert not server.execute(f"{unindexed} AND lesson_id IS NOT NULL").fetchall()
     check_survey(site, made, module)
 
 

@@ -20,12 +20,10 @@ from labs.places import Place
 from labs.queries import compile_once, take_first
 from labs.studio.judge import STRICT_RULE
 from labs.studio.shop import count_gain
-from labs.studio.verdict import modernise
 from labs.users import AnyUser
 from lessons.questions.briefs import deals_briefs
 
 register = template.Library()
-register.filter(modernise)
 register.filter(count_gain)
 register.filter(deals_briefs)
 

@@ -193,7 +193,6 @@ class Command(BaseCommand):
             self.stderr.write(f"Warning: readers do not see all of {lesson}. Correct line {line}.")
         task_quizzes.refresh_quizzes()
         refresh_drawings()
-        question_store.index_older_questions()
         for file in valid:  # only now does the bank have the questions of all files
             for problem in borrowing.refresh_references(file.number):
                 self.stderr.write(f"{file.path.name}, {problem}\n  The quiz goes on without it.")

@@ -12,8 +12,7 @@ from django.utils import timezone
 from academy.classes import members
 from academy.classes.models import Role, SchoolClass
 from academy.planning import editing
-from lessons.item_bank import question_store
-from lessons.models import Audience, Lesson, Question, Quiz
+from lessons.models import Audience, Lesson, Quiz
 from lessons.publishing import revisions
 from tests.quiz_source import VOTES, quiz_of
 from tests.web.learning.small_course import write_lesson
@@ -132,8 +131,6 @@ def test_an_upgrade_makes_the_first_author_the_holder(ines, instructor):
 
 def test_a_copy_of_a_public_question_is_pointed_out_in_the_editor_and_the_class(ines, taught):
     revisions.take_file(write_lesson("9.1", a=quiz_of(VOTES)))
-    Question.objects.update(fingerprint="")  # as an earlier release stored it
-    question_store.index_older_questions()
     assert TWIN not in edit(ines, "9.2", write_exam(COPY.replace("five ?", "7?")), "check").text
     for action in ("check", "publish"):
         assert TWIN in edit(ines, "9.2", write_exam(), action).text

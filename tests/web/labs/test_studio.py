@@ -26,7 +26,6 @@ from labs.models import Run
 from labs.replay import sweeps
 from labs.runs import files as run_files
 from labs.studio import library
-from labs.studio.verdict import modernise
 from lessons.content.route_lines import Line
 from lessons.publishing import revisions
 from tests.exercise_cases import play
@@ -385,19 +384,6 @@ def test_only_its_maker_names_an_exhibit(gallery, hers, as_user, person, alice, 
     hers.post(url)
     Membership.objects.filter(user=bob).delete()
     assert not Exhibit.objects.exists()
-
-
-def test_an_earlier_verdict_gives_no_remedy_away_and_tells_of_no_hidden_failures():
-    why = (
-        "It stores 3 GB. Up to 167 requests failed there (“A rush”). "
-        "With 2 of its 4 machines, “A rush” fails. The p99 was 900 ms."
-    )
-    cause = "Shop was overloaded. With the size large, the same run meets the objectives."
-    shown = modernise({"boxes": [{"why": why}], "days": [{"cause": cause}]})
-    assert shown == {
-        "boxes": [{"why": "It stores 3 GB."}],
-        "days": [{"cause": "Shop was overloaded."}],
-    }
 
 
 @pytest.mark.full

@@ -1,8 +1,10 @@
 """Formulas, tables, comments and addresses are shown as they were meant, or get a warning."""
 
 import re
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 
 from lessons.authoring import checklist
 from lessons.content import former_maths, maths
@@ -144,8 +146,9 @@ def test_the_upgrade_renews_fingerprints_and_makes_no_version(instructor):
     [uid] = standalone.add_questions(instructor, [question])
     rows = Question.objects.filter(uid=uid).values_list("fingerprint", "words", "current")
     expected = rows.get()
-    rows.update(fingerprint="of the former rendering", words="Is a/→b?", index_form=0)
-    question_store.index_older_questions()
+    rows.update(fingerprint="of the former rendering", words="Is a/→b?")
+    migration = import_module("lessons.migrations.0029_index_questions")
+    migration.index_questions(apps, Question.objects.all())
     assert rows.get() == expected
 
 

@@ -2,9 +2,12 @@
 
 import json
 from decimal import Decimal
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import DatabaseError, connection, transaction
 from django.utils import timezone
 
 from academy.gradebook.models import GradebookEvent
@@ -14,9 +17,9 @@ from academy.privacy import export
 from academy.quiz_management import scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import interventions, marks
-from academy.quizzes.models import QuizSchedule
+from academy.quizzes.models import GradeEvent, QuizSchedule
 from academy.quizzes.regrades import requests
-from academy.studio.models import Design, Exhibit, Judgement
+from academy.studio.models import Design, Exhibit, FirstPass, Judgement
 from labs.studio import judge
 from lessons.content.text import parse
 from lessons.item_bank import question_store
@@ -214,6 +217,36 @@ def test_a_design_is_not_regraded_by_a_brief_that_asks_for_more(publish, change,
     studio_design.TYPE.fits(old, new, STRONG)
     with pytest.raises(Unreadable, match=reason):
         studio_design.TYPE.fits(new, old, STRONG)
+
+
+def test_an_upgrade_takes_advice_and_hidden_failures_out_of_verdicts(begin, as_user, alice):
+    def make_verdict(why, cause):
+        box = {"id": "shop", "name": "Shop", "part": "service", "cost_dollars": 9, "why": why}
+        day = EARLIER_VERDICT["days"][0] | {"cause": cause}
+        return EARLIER_VERDICT | {"boxes": [box], "days": [day]}
+
+    stored = make_verdict(
+        "It stores 3 GB. Up to 167 requests failed there (“A rush”). "
+        "With 2 of its 4 machines, “A rush” fails. The p99 was 900 ms.",
+        "Shop was overloaded. With the size large, the same run meets the objectives.",
+    )
+    attempt = begin()
+    answer(as_user(alice), attempt, STRONG)
+    hand_in(attempt)
+    Judgement.objects.update(state="done", verdict=stored)
+    FirstPass.objects.create(user=alice, slug=SLUG, verdict=stored)
+    assert points(attempt) == 1
+
+    migration = import_module("academy.studio.migrations.0012_verdicts_without_advice")
+    with connection.schema_editor() as editor:
+        migration.reword_verdicts(apps, editor)
+
+    expected = make_verdict("It stores 3 GB.", "Shop was overloaded.")
+    assert Judgement.objects.get().verdict == FirstPass.objects.get().verdict == expected
+    assert GradeEvent.objects.get().facts["verdict"] == expected
+    assert points(attempt) == 1
+    with pytest.raises(DatabaseError, match="never changed"), transaction.atomic():
+        GradeEvent.objects.update(facts={})
 
 
 def test_a_stored_mark_stays_until_an_instructor_regrades(
