@@ -2,12 +2,11 @@
 
 from typing import Any, NamedTuple
 
-from django.utils.text import get_text_list
-
 from academy.classes.access import STAFF
 from academy.classes.models import Membership, SchoolClass
 from academy.planning.catalogue import find_material, load_course
 from academy.planning.openings import select_items
+from labs.engine.faults import words
 from lessons.authoring import drafts
 from lessons.content.pages import Page
 from lessons.content.text import parse
@@ -78,7 +77,7 @@ def list_taught_ids(author: Any) -> set[int]:
 
 
 def name_readers(classes: list[SchoolClass], taught: set[int]) -> str:
-    names: list[Any] = [school_class.name for school_class in classes if school_class.pk in taught]
+    names = [school_class.name for school_class in classes if school_class.pk in taught]
     if others := len(classes) - len(names):
         names.append(f"{others} {'class' if others == 1 else 'classes'} that you do not teach")
-    return str(get_text_list(names, "and"))
+    return words(names)

@@ -6,12 +6,11 @@ Lessons know no classes, so the functions in `LESSONS_PAGE_USES` name the plans 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any
 
 from django.conf import settings
 from django.utils.module_loading import import_string
-from django.utils.text import get_text_list
 
+from labs.engine.faults import words
 from labs.users import User
 from lessons.content.page_changes import CoursePage, PageChange
 from lessons.content.text import Text, parse
@@ -83,16 +82,16 @@ def list_uses(
         yield from import_string(path)(parse(source).matter.number, asker)
 
 
-def describe_change(change: PageChange, users: list[Any]) -> str:
+def describe_change(change: PageChange, users: list[str]) -> str:
     def quote(heir: CoursePage) -> str:
         lesson = "" if heir.number == change.old.number else f" in lesson {heir.number}"
         return f"“{heir.page.title}”{lesson}"
 
     events = [FATES[change.fate].format(change.successor and quote(change.successor))]
     if change.parts:
-        events.append(f"is split into {get_text_list([*map(quote, change.heirs)], 'and')}")
+        events.append(f"is split into {words([*map(quote, change.heirs)])}")
     outcome = CARRIED_OVER if change.successor else SKIPPED.format(change.old.page.id)
     return (
         f"The page {quote(change.old)} {' and '.join(filter(None, events))}. "
-        f"It is used by {get_text_list(users, 'and')}. {outcome}"
+        f"It is used by {words(users)}. {outcome}"
     )

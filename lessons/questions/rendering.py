@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from django.utils.html import escape, format_html, strip_tags
 from django.utils.safestring import mark_safe
 
+from labs.engine import faults
 from lessons.content import diagrams, maths
 
 if TYPE_CHECKING:
@@ -65,8 +66,7 @@ def named(question: Question) -> dict[str, str]:
 
 def quoted(html: Iterable[str]) -> str:
     """Several parts in a sentence."""
-    *others, last = [f"\u201c{words(one)}\u201d" for one in html]
-    return f"{', '.join(others)} and {last}" if others else last
+    return faults.words([f"“{words(one)}”" for one in html])
 
 
 def feedback_of(question: Question) -> dict[str, str]:

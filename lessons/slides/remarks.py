@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from labs.engine.faults import words
 from lessons.slides.deck import Deck, Kind, Page
 from lessons.slides.writing import write_slide
 
@@ -44,5 +45,4 @@ def list_remarks(deck: Deck) -> list[str]:
 def name_pages(numbers: list[str]) -> str:
     if len(numbers) > NUMBERS_MAX:
         return f"{len(numbers)} pages"
-    *others, last = numbers
-    return f"pages {', '.join(others)} and {last}" if others else f"page {last}"
+    return f"{'pages' if numbers[1:] else 'page'} {words(numbers)}"
