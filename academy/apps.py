@@ -8,4 +8,7 @@ class AcademyConfig(AppConfig):
     name = "academy"
 
     def ready(self) -> None:
+        from academy.hooks import fill_hooks  # needs the models
+
+        fill_hooks()
         migration_state.install()

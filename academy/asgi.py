@@ -18,6 +18,7 @@ django.setup(set_prefix=False)
 
 from channels.routing import ProtocolTypeRouter, URLRouter  # noqa: E402
 
+from academy.accounts.websocket_user import with_user  # noqa: E402
 from academy.exams.invigilation.socket_holds import HoldSockets  # noqa: E402
 from academy.lectures.urls import websocket_urlpatterns as lectures  # noqa: E402
 from academy.monitoring.alerts import watcher  # noqa: E402
@@ -33,7 +34,6 @@ from academy.web.page_queue import PageQueue  # noqa: E402
 from academy.web.request_limits import BodyLimit  # noqa: E402
 from academy.web.static_server import StaticServer  # noqa: E402
 from academy.web.websocket_origin import SameOrigin  # noqa: E402
-from academy.web.websocket_user import with_user  # noqa: E402
 from labs.live import crashes  # noqa: E402
 from labs.runs import known_labs  # noqa: E402
 from labs.urls import websocket_urlpatterns  # noqa: E402

@@ -10,6 +10,8 @@ from django.utils.module_loading import import_string
 
 from academy import preload_worker
 from academy.celery import load_labs
+lazy from academy.site.health import known_migrations
+lazy from lessons.routes.steps import load_cards
 
 MODULES = (
     "academy.urls",
@@ -29,7 +31,7 @@ def load() -> None:
         import_module(name)
     for name in settings.MIDDLEWARE:
         import_string(name)
-    import_string("academy.site.health.known_migrations")()
+    known_migrations()
     reverse("account_login")  # which compiles the patterns of all addresses
-    import_string("lessons.routes.steps.load_cards")()
+    load_cards()
     load_labs()

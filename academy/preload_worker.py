@@ -9,9 +9,10 @@ needs it then pays for its own copy.
 from importlib import import_module
 
 import django
-from django.utils.module_loading import autodiscover_modules, import_string
+from django.utils.module_loading import autodiscover_modules
 
 from academy.celery import app
+lazy from labs.budget.steps import stop_watchdog
 
 MODULES = (
     "academy.runtime.autoscaler",
@@ -43,4 +44,4 @@ def load() -> None:
     app.finalize()
     for name in MODULES:
         import_module(name)
-    import_string("labs.budget.steps.stop_watchdog")()  # which importing a lab starts
+    stop_watchdog()  # which importing a lab starts

@@ -133,6 +133,8 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "academy.site.malformed_input.refuse_malformed",  # after all that its page is drawn with
     "academy.accounts.middleware.enforce_policy",
+    "academy.exams.invigilation.holds.hold_writers",
+    "academy.accounts.adoption.ask_first",
     "academy.accounts.last_seen.seen",
     "academy.audit.actor.actor",
     "lessons.access.shared_rows.share_rows",
@@ -411,39 +413,6 @@ ACCOUNT_RATE_LIMITS = {
 }
 # how many proxies in front write X-Forwarded-For
 ALLAUTH_TRUSTED_PROXY_COUNT = env.int("TRUSTED_PROXY_COUNT", 0)
-# labs may not import accounts; it calls this by name
-LABS_ENSURE_USER = "academy.accounts.guests.ensure_user"
-LABS_MAY_WATCH = "academy.lectures.presenting.may_watch"  # nor classes
-LABS_WHY_NO_SHARING = "academy.studio.briefs.why_no_sharing"  # nor quizzes and the studio
-LABS_MATCH_GRADED_RUNS = "academy.quizzes.attempts.graded_runs.match_graded_runs"
-LABS_MUST_YIELD = "academy.web.rush.must_yield"
-LABS_EXPLAIN_FULL_DISK = "academy.site.full_disk.explain_full_disk"
-CLASSES_REPORT_GRADES = "academy.gradebook.grade_changes.review"
-QUIZZES_REVIEW_MARKS = "academy.gradebook.predictions.review"
-LESSONS_COUNT_PLANNERS = "academy.planning.openings.count_other_planners"
-LESSONS_QUIZ_USES = "academy.quizzes.schedules.uses.of"  # lessons may not import quizzes
-LESSONS_COUNT_ANSWERERS = "academy.quizzes.schedules.uses.count_answerers"
-LESSONS_OPENINGS = "academy.planning.openings.list_openings"  # nor plans
-LESSONS_PAGES_CHANGED = (
-    "academy.planning.page_changes.follow_pages",
-    "academy.exams.page_changes.follow_pages",
-)
-LESSONS_PLAN_ADDED_PAGES = "academy.planning.added_pages.plan_published"
-LESSONS_PAGE_USES = ("academy.planning.page_changes.list_uses", "academy.lti.page_links.list_uses")
-LESSONS_LOAD_DRAWING = "lessons.diagrams.store.load_drawing"  # the parser knows no tables
-LESSONS_TEACH_TOGETHER = "academy.classes.holds.teach_together"
-LESSONS_MAY_SEE_QUESTION_FILE = "academy.quizzes.pages.media.may_see"
-GRADEBOOK_LINKED_COLUMNS = "academy.lti.linked_columns.find"  # gradebook may not import lti
-# accounts may not import classes; they call this by name
-ACCOUNTS_STUDENTS_OF = "academy.classes.access.students_of"
-ACCOUNTS_CLASS_STAFF = "academy.classes.login_policy.select_staff"
-ACCOUNTS_FIND_INVITATION = "academy.classes.login_policy.find_invitation"
-ACCOUNTS_HAS_LMS_LOGIN = "academy.lti.login_policy.has_lms_login"  # nor lti
-ACCOUNTS_SELECT_WRITING = "academy.quizzes.rooms.writers.select_writing"  # nor quizzes
-ACCOUNTS_IS_IN_ATTEMPT = "academy.quizzes.attempts.accounts.is_in_attempt"
-ACCOUNTS_PREPARE_ADOPTION = "academy.quizzes.attempts.accounts.prepare_adoption"
-ACCOUNTS_HOLD_WRITERS = "academy.exams.invigilation.holds.hold_writers"
-WEB_FIND_LOGIN_HOLD = "academy.accounts.policy.find_hold"  # web may not import accounts
 AUDITLOG_LOGENTRY_MODEL = "audit.Entry"
 # its own table would stay empty, and its foreign keys would be in everybody's way
 MIGRATION_MODULES = {"auditlog": None}

@@ -26,16 +26,15 @@ from typing import Any
 from urllib.parse import parse_qs
 
 from channels.generic.websocket import AsyncWebsocketConsumer
-from django.conf import settings
 from django.db import DatabaseError
 from django.db import OperationalError as DatabaseOperationalError
 from django.utils import timezone
-from django.utils.module_loading import import_string
 from kombu.exceptions import OperationalError
 from redis.exceptions import RedisError
 
 from labs import runs, tasks
 from labs.engine import limits
+from labs.hooks import explain_full_disk
 from labs.live import quotas, real_clusters, stream, telemetry, timeline_markers
 from labs.live.demand import BUSY_MS, DELETED, Demand
 from labs.live.frames import CommandFrame, Hello, Judge, Need, Seek, Waited, read
@@ -389,7 +388,7 @@ class RunConsumer(AsyncWebsocketConsumer):
                 return await in_a_thread(partial(self._append, frame))
             except DatabaseOperationalError as error:
                 log.warning("run %s: %s", self.run_id, error)
-                if text := import_string(settings.LABS_EXPLAIN_FULL_DISK)(error):
+                if text := explain_full_disk(error):
                     raise runs.RunRequestRefused("unavailable", text) from error
                 await asyncio.sleep(seconds)
         return await in_a_thread(partial(self._append, frame))

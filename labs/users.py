@@ -6,10 +6,10 @@
 
 from typing import TYPE_CHECKING
 
-from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
-from django.utils.module_loading import import_string
+
+from labs.hooks import Hook
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AnonymousUser, _User
@@ -31,6 +31,7 @@ def require_user(user: AnyUser) -> User:
     return user
 
 
+@Hook
 def ensure_user(request: HttpRequest) -> User:
     """The logged-in user, or a new guest. The site decides whether it admits guests."""
-    return import_string(settings.LABS_ENSURE_USER)(request)
+    raise NotImplementedError

@@ -17,9 +17,8 @@ from academy.brand.memory import brand_memory
 from academy.celery import app
 from academy.models import Brand
 from academy.monitoring.alerts import state as alert_state
-from academy.web import rush
 from labs import clock
-from labs.live import redis_client
+from labs.live import redis_client, rush
 
 URLS = ("REDIS_BROKER_URL", "REDIS_CHUNKS_URL")
 

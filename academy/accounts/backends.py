@@ -8,16 +8,15 @@ from django.contrib.auth.hashers import check_password
 from django.core.exceptions import PermissionDenied
 from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from django.http import HttpRequest
-from django.utils.module_loading import import_string
 
-from academy.accounts import policy
+from academy.accounts import hooks
 from academy.accounts.models import User
 from labs.queries import compile_once, take_first
 
 
 def _select_active(pk: int) -> QuerySet[User]:
     """`writing` saves the hold of an exam a query on every page."""
-    writing = import_string(settings.ACCOUNTS_SELECT_WRITING)().filter(user=OuterRef("pk"))
+    writing = hooks.select_writing().filter(user=OuterRef("pk"))
     people = User.objects.filter(pk=pk, is_active=True, is_simulated=False)
     return people.annotate(writing=Subquery(writing[:1]))
 
@@ -28,7 +27,7 @@ _list_active = compile_once(_select_active)
 @compile_once
 def _list_active_with_role(pk: int) -> QuerySet[User]:
     """Saves `policy.needs_second_factor` a query on every page of a student."""
-    enrolments = policy.select_class_staff().filter(user=OuterRef("pk"))
+    enrolments = hooks.select_class_staff().filter(user=OuterRef("pk"))
     return _select_active(pk).annotate(is_class_staff=Exists(enrolments))
 
 

@@ -12,7 +12,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from academy.accounts import logins, policy, recent_login, redirects
+from academy.accounts import hooks, logins, policy, recent_login, redirects
 from academy.accounts.second_factor import CodeForm
 from academy.audit.models import record
 from labs.users import LoggedInRequest
@@ -57,7 +57,7 @@ def confirm_login(request: LoggedInRequest) -> HttpResponse:
     page = {
         "form": form,
         "has_sso": policy.has_sso_login(request.user),
-        "has_lms": policy.has_lms_login(request.user),
+        "has_lms": hooks.has_lms_login(request.user),
         "back": redirects.read_next(request) if "form" in request.GET else "",
         "minutes": logins.RECENT_S // 60,
     }

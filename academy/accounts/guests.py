@@ -14,7 +14,6 @@ from typing import Any
 
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.core.ratelimit import consume_or_429
-from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth import login
 from django.db import IntegrityError, transaction
@@ -23,9 +22,8 @@ from django.db.models.functions import Coalesce, TruncDate
 from django.dispatch import Signal
 from django.http import HttpRequest
 from django.utils import timezone
-from django.utils.module_loading import import_string
 
-from academy.accounts import policy, redirects
+from academy.accounts import hooks, policy, redirects
 from academy.accounts.models import User
 
 adopted = Signal()  # with `user`, who now has the guest's rows, inside the transaction
@@ -142,7 +140,7 @@ def adopt(guest: User, user: User) -> None:
     )
     if held is None:
         return
-    import_string(settings.ACCOUNTS_PREPARE_ADOPTION)(held, user)
+    hooks.prepare_adoption(held, user)
     for relation in relations():
         move_rows(relation, held, user)
     held.delete()

@@ -7,9 +7,8 @@ from django.contrib import messages
 from django.contrib.auth import logout
 from django.contrib.auth.models import AnonymousUser
 from django.http import HttpRequest, HttpResponse
-from django.utils.module_loading import import_string
 
-from academy.accounts import adoption, policy, redirects
+from academy.accounts import policy, redirects
 from academy.accounts.policy import Hold
 
 View = Callable[[HttpRequest], HttpResponse]
@@ -49,8 +48,6 @@ NEEDS_CODE = "Log in again, with the code from your authenticator app."
 
 
 def enforce_policy(get_response: View) -> View:
-    get_response = import_string(settings.ACCOUNTS_HOLD_WRITERS)(adoption.ask_first(get_response))
-
     def middleware(request: HttpRequest) -> HttpResponse:
         has_session = settings.SESSION_COOKIE_NAME in request.COOKIES
         hold = policy.find_hold(request.user, request.session) if has_session else None

@@ -7,19 +7,16 @@ the pages on which its owner can make up for that.
 
 import hashlib
 from enum import Enum, auto
-from typing import Any
 
 from allauth.mfa.models import Authenticator
 from allauth.socialaccount.models import SocialAccount
 from django.conf import settings
 from django.contrib.sessions.backends.base import SessionBase
-from django.db.models import QuerySet
-from django.utils.module_loading import import_string
 
-from academy.accounts import logins
+from academy.accounts import hooks, logins
 from academy.accounts.models import User
 from academy.accounts.sso import domains
-from labs.users import AnyUser
+from labs.users import AnyUser, require_user
 
 IS_OUTSIDER = "login_is_outsider"  # its single sign-on does not count as the school's login
 
@@ -67,12 +64,7 @@ def counts_as_staff(user: AnyUser) -> bool:
         return True
     if hasattr(user, "is_class_staff"):  # `backends` loads it together with the user
         return bool(user.is_class_staff)
-    return select_class_staff().filter(user=user).exists()
-
-
-def select_class_staff() -> QuerySet[Any]:
-    enrolments: QuerySet[Any] = import_string(settings.ACCOUNTS_CLASS_STAFF)()
-    return enrolments
+    return hooks.select_class_staff().filter(user=user).exists()
 
 
 def has_second_factor(user: AnyUser) -> bool:
@@ -85,10 +77,6 @@ def has_sso_login(user: AnyUser) -> bool:
     return any(domains.read_admission(identity.extra_data) for identity in identities)
 
 
-def has_lms_login(user: AnyUser) -> bool:
-    return bool(import_string(settings.ACCOUNTS_HAS_LMS_LOGIN)(user))
-
-
 def explain_refused_password(user: AnyUser) -> str:
     """Empty if the password still has a use. A connected account refuses it, because a thief could
     otherwise connect their own school login too.
@@ -97,7 +85,7 @@ def explain_refused_password(user: AnyUser) -> str:
         return ""
     if has_sso_login(user):
         return f"A password no longer opens this account. Log in with {settings.OIDC_NAME}."
-    if has_lms_login(user):
+    if hooks.has_lms_login(require_user(user)):
         return "A password no longer opens this account. Open a link in your course in the LMS."
     return ""
 

@@ -9,13 +9,12 @@ of one class rather than another, which is an enrolment as well.
 from typing import Any
 
 from django.apps import apps
-from django.conf import settings
 from django.contrib.auth.management import create_permissions
 from django.contrib.auth.models import Group, Permission
-from django.utils.module_loading import import_string
 
+from academy.accounts import hooks
 from academy.accounts.models import User
-from labs.users import AnyUser
+from labs.users import AnyUser, require_user
 
 AUTHORS, INSTRUCTORS = "Authors", "Instructors"
 WRITES = {"lessons": ["view_lesson", "change_lesson", "publish_lesson", "view_lessonrevision"]}
@@ -50,7 +49,7 @@ def of_own_classes(actor: AnyUser, users: Any) -> Any:
     """
     if actor.is_superuser:
         return users
-    enrolments = import_string(settings.ACCOUNTS_STUDENTS_OF)(actor)
+    enrolments = hooks.select_students(require_user(actor))
     return users.filter(pk__in=enrolments.values("user"))
 
 

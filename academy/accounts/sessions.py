@@ -7,14 +7,13 @@ it also holds for websockets, and it waits for an attempt in progress.
 from datetime import UTC, datetime
 from typing import Any
 
-from django.conf import settings
 from django.contrib.auth import SESSION_KEY
 from django.contrib.sessions.backends import db
 from django.contrib.sessions.models import Session
 from django.db.models import QuerySet
 from django.utils import timezone
-from django.utils.module_loading import import_string
 
+from academy.accounts import hooks
 from academy.accounts.logins import IDLE_ENDS_AT, LINK_ENDS_AT
 from labs.queries import compile_once, take_first
 
@@ -46,4 +45,4 @@ def has_ended(data: dict[str, Any]) -> bool:
     ends_at = datetime.fromtimestamp(min(ends), UTC)
     if timezone.now() < ends_at:
         return False
-    return not import_string(settings.ACCOUNTS_IS_IN_ATTEMPT)(data.get(SESSION_KEY), ends_at)
+    return not hooks.is_in_attempt(data.get(SESSION_KEY), ends_at)

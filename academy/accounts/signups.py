@@ -8,19 +8,17 @@ from django.db import IntegrityError, transaction
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.urls import reverse
-from django.utils.module_loading import import_string
 
-from academy.accounts import policy, redirects
+from academy.accounts import hooks, policy, redirects
 from academy.accounts.views import step_aside
 
 
 class SignupView(allauth_views.SignupView):
-    invitation: Any = None
+    invitation: hooks.Invitation | None = None
 
     def is_open(self) -> bool:
         if not (settings.ALLOW_SIGNUP or settings.REQUIRE_SCHOOL_LOGIN):
-            find_invitation = import_string(settings.ACCOUNTS_FIND_INVITATION)
-            self.invitation = find_invitation(redirects.read_next(self.request))
+            self.invitation = hooks.find_invitation(redirects.read_next(self.request))
         return policy.allows_signup() or self.invitation is not None
 
     def closed(self) -> HttpResponse:

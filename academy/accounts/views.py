@@ -20,6 +20,7 @@ from django.views.decorators.http import require_GET, require_http_methods, requ
 
 from academy.accounts import (
     guests,
+    hooks,
     logins,
     lost_factors,
     one_time_links,
@@ -77,7 +78,7 @@ def set_password(request: HttpRequest) -> HttpResponseBase:
     first instructor has no other login to repeat.
     """
     user = request.user
-    is_connected = user.pk and (policy.has_sso_login(user) or policy.has_lms_login(user))
+    is_connected = user.pk and (policy.has_sso_login(user) or hooks.has_lms_login(user))
     question = recent_login.ask_for_login(request) if is_connected else None
     return question or account_holders_only(request, allauth_views.password_set)
 

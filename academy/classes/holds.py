@@ -18,7 +18,6 @@ def select_instructors() -> QuerySet[Membership]:
 
 
 def teach_together(user: Any, other: Any) -> bool:
-    """For LESSONS_TEACH_TOGETHER."""
     own = select_instructors().filter(user=user, school_class__archived_at=None)
     return (
         select_instructors()

@@ -1,4 +1,4 @@
-"""Answers the login policy's questions about classes. The settings name these functions."""
+"""Answers the login policy's questions about classes."""
 
 from dataclasses import dataclass
 from typing import Any

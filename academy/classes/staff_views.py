@@ -6,7 +6,6 @@ from collections.abc import Iterable
 from copy import copy
 from typing import Any
 
-from django.conf import settings as site_settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
@@ -14,7 +13,6 @@ from django.core.paginator import Page, Paginator
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.module_loading import import_string
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from academy.accounts.models import User
@@ -30,6 +28,7 @@ from academy.classes.gates import (
     require_staff,
     require_staff_member_of_open_class,
 )
+from academy.classes.hooks import review_grades
 from academy.classes.models import Invitation, JoinMethod, Membership, Role, SchoolClass
 from academy.classes.views import in_order
 from academy.site.refusals import Refused
@@ -42,11 +41,6 @@ GUESSES_MAX = 200  # shown, and confirmed, at once
 
 def first_error(form: Any) -> str:
     return " ".join(error for errors in form.errors.values() for error in errors)
-
-
-def review_grades(request: HttpRequest, school_class: SchoolClass, **options: Any) -> Any:
-    """The gradebook's `grade_changes.review`, which this layer cannot import."""
-    return import_string(site_settings.CLASSES_REPORT_GRADES)(request, school_class, **options)
 
 
 def review_moves(request: HttpRequest, school_class: SchoolClass) -> Any:

@@ -5,7 +5,7 @@ from lessons.content.page_changes import Comparison
 
 
 def follow_pages(comparison: Comparison) -> None:
-    """For LESSONS_PAGES_CHANGED, within its transaction."""
+    """Runs within the transaction that publishes the pages."""
     heirs = {change.old.name: [new.name for new in change.heirs] for change in comparison.changes}
     exams = Exam.objects.filter(parts__icontains=f'"{comparison.number}/').order_by("pk")
     for exam in exams.select_for_update():

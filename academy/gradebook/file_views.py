@@ -6,12 +6,10 @@ The marks of a file go to the browser and back as text.
 from functools import partial
 from typing import Any
 
-from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.utils.module_loading import import_string
 from django.utils.text import slugify
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods
@@ -33,6 +31,7 @@ from academy.gradebook import (
 from academy.gradebook.csv_files import Plan
 from academy.gradebook.export_columns import make_heading
 from academy.gradebook.forms import LmsFileForm, ReasonForm
+from academy.gradebook.hooks import find_linked_columns
 from academy.gradebook.marks_table import LIMITS
 from academy.quizzes.models import Mode
 from academy.quizzes.regrades import corrections
@@ -58,7 +57,7 @@ def export_grades(request: HttpRequest, pk: int) -> HttpResponse:
             school_class,
             grades,
             emails=may.manage,
-            without=find_linked_columns(school_class) if request.GET.get("skip_linked") else (),
+            without=find_linked_columns(school_class.pk) if request.GET.get("skip_linked") else (),
             with_unfinished=bool(request.GET.get("with_unfinished")),
         )
         table = (
@@ -81,7 +80,7 @@ def show_lms_options(request: HttpRequest, pk: int) -> HttpResponse:
     lms = "canvas" if request.GET.get("as") == "canvas" else "moodle"
     grades = grid.build_grid(school_class, section.ids)
     file = lms_files.LmsFile(lms, school_class, grades, emails=may.manage)
-    linked_ids = find_linked_columns(school_class)
+    linked_ids = find_linked_columns(school_class.pk)
     columns = [*grades.columns, final_grades.find_released_column(school_class)]
     linked = [column.title for column in columns if column and column.pk in linked_ids]
     headings = zip(grades.columns, lms_files.make_canvas_headings(grades.columns), strict=True)
@@ -98,10 +97,6 @@ def show_lms_options(request: HttpRequest, pk: int) -> HttpResponse:
         "form": LmsFileForm(),
     }
     return render(request, "gradebook/lms_file.html", page)
-
-
-def find_linked_columns(school_class: SchoolClass) -> set[int]:
-    return set(import_string(settings.GRADEBOOK_LINKED_COLUMNS)(school_class.pk))
 
 
 @login_required

@@ -5,8 +5,8 @@ from django.db.models.functions import Now
 from academy.jobs import broker, worker
 from academy.jobs.models import Job
 from academy.jobs.queue import KINDS
-from academy.web import rush
 from labs.budget.guard import forbid_simulation
+from labs.live import rush
 from labs.queries import compile_once
 
 

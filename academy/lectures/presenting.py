@@ -141,7 +141,7 @@ def give_cue(lecture: Lecture, cue: cues.Cue) -> None:
 
 
 def may_watch(user: User, run: Run) -> bool:
-    """What the labs ask (LABS_MAY_WATCH): a class watches its lecture, staff watch students."""
+    """A class watches its lecture, and staff watch their students."""
     return attends(user, run) or access.may_watch(user, run, challenges.class_of(run))
 
 

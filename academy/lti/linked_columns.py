@@ -1,4 +1,4 @@
-"""The hook `GRADEBOOK_LINKED_COLUMNS`, which the gradebook calls instead of importing this app."""
+"""Tells the gradebook which of its columns an LMS gets."""
 
 from academy.lti.models import LineItem
 

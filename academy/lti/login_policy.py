@@ -1,4 +1,4 @@
-"""Answers the login policy's question about the LMS. The settings name this function."""
+"""Answers the login policy's question about the LMS."""
 
 from academy.accounts.models import User
 from academy.lti.models import Identity, Platform

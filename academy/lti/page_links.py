@@ -21,8 +21,8 @@ def record_links(course: Course | None, addresses: Iterable[str]) -> None:
         Course.objects.filter(pk=course.pk).update(linked_pages=course.linked_pages)
 
 
-def list_uses(number: str, asker: User) -> Iterator[tuple[str, str]]:
-    """For LESSONS_PAGE_USES. It lists every lesson's, since a page may have moved to this one."""
+def list_uses(number: str, asker: User | None) -> Iterator[tuple[str, str]]:
+    """It lists every lesson's, since a page may have moved to this one."""
     classes = name_classes(asker)
     for course in Course.objects.exclude(linked_pages=[]).filter(school_class__archived_at=None):
         owner = classes.get(course.school_class_id or 0, "a course without a class")

@@ -100,7 +100,7 @@ def append_page(lesson: Lesson, author: Any) -> str:
 
 
 def plan_published(lesson: Lesson) -> None:
-    """For LESSONS_PLAN_ADDED_PAGES: gives each new page its host and its items."""
+    """Gives each new page its host and its items."""
     for class_id in lesson.plans.order_by("school_class").values_list("school_class", flat=True):
         members.lock(class_id)
     pages = [CoursePage(lesson.number, page) for page in load_shape(lesson).pages]

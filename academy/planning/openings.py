@@ -51,7 +51,7 @@ def select_lessons(school_class_id: int | None) -> QuerySet[Lesson]:
 
 
 def count_other_planners(lesson: Lesson, user: Any) -> int:
-    """For LESSONS_COUNT_PLANNERS: the open classes that plan it, apart from the user's own."""
+    """The open classes that plan it, apart from the user's own."""
     taught = Membership.objects.agreed().filter(user=user, role=Role.INSTRUCTOR)
     others = SchoolClass.objects.filter(archived_at=None, is_sample=False)
     others = others.exclude(pk__in=taught.values("school_class"))
@@ -75,7 +75,7 @@ def list_withdrawn(school_class: SchoolClass) -> list[Lesson]:
 
 
 def list_openings(user: Any) -> dict[str, Opening]:
-    """For LESSONS_OPENINGS. An archived class counts, so that its students keep what they read."""
+    """An archived class counts, so that its students keep what they read."""
     if not is_somebody(user):
         return {}
     return group_openings((item, find_opening(item)) for item in _list_own_items(user.pk))

@@ -22,7 +22,6 @@ from lessons.models import Lesson
 
 
 def list_uses(number: str, asker: Any) -> Iterator[tuple[str, str]]:
-    """For LESSONS_PAGE_USES."""
     classes = name_classes(asker)
     items = select_items().filter(number=number, plan__school_class__in=classes)
     for name, school_class in items.values_list("name", "plan__school_class"):
@@ -30,7 +29,7 @@ def list_uses(number: str, asker: Any) -> Iterator[tuple[str, str]]:
 
 
 def follow_pages(comparison: Comparison) -> None:
-    """For LESSONS_PAGES_CHANGED, within its transaction."""
+    """Runs within the transaction that publishes the pages."""
     items = select_items().filter(number=comparison.number)
     lesson = Lesson.objects.get(number=comparison.number)
     if lesson.stores_added_pages:

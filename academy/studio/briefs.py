@@ -115,7 +115,7 @@ def drop_secrets(brief: Brief) -> Brief:
 
 
 def why_no_sharing(run: Run) -> str:
-    """For LABS_WHY_NO_SHARING: the rule of the quizzes, and that for runs of designs."""
+    """The rule of the quizzes, and that for runs of designs."""
     slug = run.parameters.get("brief", {}).get("slug") if run.lab == LAB.slug else None
     if slug == pools.SLUG:
         return STAYS_IN_ATTEMPT

@@ -21,9 +21,10 @@ from typing import Any, NamedTuple
 
 from django.db import connection
 
-from academy.web import arrivals, busy, lifespan, lock_waits, priorities, rush
+from academy.web import arrivals, busy, lifespan, lock_waits, priorities
 from academy.web.priorities import ANSWER, Priority
 from labs import clock
+from labs.live import rush
 
 PAGES_MAX = 2  # made at once by a process: while one waits for the database, another computes
 SPARE_FOR_ANSWERS = 1  # so that two slow pages hold up no answer

@@ -6,10 +6,7 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import Any
 
-from django.conf import settings
-from django.utils.module_loading import import_string
-
-from labs.live import costs, processes, quotas, schedule, telemetry
+from labs.live import costs, processes, quotas, rush, schedule, telemetry
 from labs.live.admission import Admission, Ticket
 from labs.live.batches import Batch
 from labs.live.hub import Hub, hub
@@ -61,7 +58,7 @@ class Demand:
         self.ticket.speed = request.speed
         if not await self.admitted():
             return
-        if import_string(settings.LABS_MUST_YIELD)(self.run):
+        if rush.must_yield(self.run):
             self.ticket.tell({"kind": "busy", "eta_ms": BUSY_MS})
         elif processes.host_of(self.run) == Run.Host.PROCESSES:
             await in_a_thread(partial(self._ask_sandbox, request))

@@ -4,11 +4,10 @@ last look; this is about their logs.
 
 from datetime import timedelta
 
-from django.conf import settings
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
-from django.utils.module_loading import import_string
 
+from labs.hooks import Hook
 from labs.models import Poster, Run
 
 IDLE_DAYS = 90
@@ -16,9 +15,15 @@ POSTERS_MAX = 2000  # about 25 KB each; the shipped course has about 220
 BATCH = 200  # at a time, so that no transaction is long
 
 
+@Hook
+def match_graded_runs() -> Q:
+    """Matches the runs on which a mark rests."""
+    raise NotImplementedError
+
+
 def select_disposable() -> QuerySet[Run]:
     """The runs that the site may delete by itself, because no mark rests on them."""
-    return Run.objects.exclude(import_string(settings.LABS_MATCH_GRADED_RUNS)())
+    return Run.objects.exclude(match_graded_runs())
 
 
 def expire_runs(days: int = IDLE_DAYS) -> int:

@@ -11,8 +11,8 @@ its rows may do nothing.
 | anybody else              | no   | no  | no                                   |
 
 Who is staff of which class is the site's to know; the labs, which may not import it, ask the
-function that LABS_MAY_WATCH names. It reads the database, so `rights` does too, except where `held`
-answers already.
+hook `is_spectator`. It reads the database, so `rights` does too, except where `held` answers
+already.
 
 Who may view a run may take a copy, which is then their own. A shared copy never changes: a link
 shows tomorrow what it showed today.
@@ -21,11 +21,9 @@ shows tomorrow what it showed today.
 import secrets
 from dataclasses import dataclass
 
-from django.conf import settings
-from django.utils.module_loading import import_string
-
+from labs.hooks import Hook
 from labs.models import Run
-from labs.users import AnyUser
+from labs.users import AnyUser, User
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,11 +47,18 @@ def held(user: AnyUser, run: Run, key: str = "") -> Rights | None:
     return None
 
 
+@Hook
 def why_no_sharing(run: Run) -> str:
     """Why nobody may pass a run on now, as the site says; nothing where its owner may."""
-    return str(import_string(settings.LABS_WHY_NO_SHARING)(run))
+    raise NotImplementedError
+
+
+@Hook
+def is_spectator(user: User, run: Run) -> bool:
+    """Whether a class lets the user watch the run, as its staff or in its lecture."""
+    raise NotImplementedError
 
 
 def may_watch(user: AnyUser, run: Run) -> bool:
     """Whether the site says that `user` may look on."""
-    return bool(user.is_authenticated and import_string(settings.LABS_MAY_WATCH)(user, run))
+    return user.is_authenticated and is_spectator(user, run)

@@ -2,9 +2,8 @@
 
 A lesson is for everyone, or only for the classes that have it in their plan, in which case it can
 also be held back, page by page, until the plan opens it. Authors read every lesson. Lessons know no
-classes, so the function that `LESSONS_OPENINGS` names says what the plans contain. It is called at
-most once in a request, and only after a limited lesson has come up, so a public course costs no
-query.
+classes, so the hook `load_openings` says what the plans contain. It is called at most once in a
+request, and only after a limited lesson has come up, so a public course costs no query.
 
 Copies of a class share the lesson that stores their added pages, so each of those pages is only for
 the classes that plan it.
@@ -16,14 +15,13 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
 from django.db.models import QuerySet
-from django.utils.module_loading import import_string
 
 from labs import clock
+from labs.hooks import Hook
 from labs.queries import compile_once
-from labs.users import AnyUser
+from labs.users import AnyUser, User
 from lessons.access import shared_rows
 from lessons.access.rights import may_write
 from lessons.content.pages import Page
@@ -57,6 +55,12 @@ def find_earliest(openings: Iterable[Opening]) -> Opening:
     return min(openings, key=lambda opening: opening.at.timestamp() if opening.at else 0)
 
 
+@Hook
+def load_openings(user: User) -> Mapping[str, Opening]:
+    """What the plans of the user's classes contain."""
+    raise NotImplementedError
+
+
 def list_openings(user: AnyUser) -> Mapping[str, Opening]:
     """The earliest for each limited lesson, by its number. Like permissions, they are cached on the
     user object, which lasts for one request.
@@ -64,7 +68,7 @@ def list_openings(user: AnyUser) -> Mapping[str, Opening]:
     if not hasattr(user, "lesson_openings"):
         if not user.is_authenticated:
             return {}
-        user.lesson_openings = import_string(settings.LESSONS_OPENINGS)(user)  # type: ignore[attr-defined]
+        user.lesson_openings = load_openings(user)  # type: ignore[attr-defined]
     return user.lesson_openings  # type: ignore[union-attr]
 
 

@@ -2,12 +2,11 @@
 see. A lesson that somebody is holding back is theirs to publish, and their fellow instructors'.
 """
 
-from django.conf import settings
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
-from django.utils.module_loading import import_string
 
 from labs.users import AnyUser, User, require_user
+from lessons import hooks
 from lessons.models import Lesson
 
 
@@ -25,8 +24,9 @@ def is_held_from(user: AnyUser, lesson: Lesson) -> bool:
     if not lesson.is_held or lesson.held_by_id in (None, user.pk) or user.is_superuser:
         return False
     assert lesson.held_by
-    teach_together = import_string(settings.LESSONS_TEACH_TOGETHER)
-    return may_publish(lesson.held_by) and not teach_together(user, lesson.held_by)
+    return may_publish(lesson.held_by) and not hooks.teach_together(
+        require_user(user), lesson.held_by
+    )
 
 
 def take_hold(user: User, lesson: Lesson) -> None:

@@ -4,15 +4,14 @@ lost.
 
 from typing import Any
 
-from django.conf import settings
 from django.contrib import messages
 from django.db.models import Count
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
-from django.utils.module_loading import import_string
 
 from labs.users import LoggedInRequest
+from lessons import hooks
 from lessons.access import rights
 from lessons.authoring import checklist
 from lessons.authoring.admin_pages import announce_publication, build_lesson_context
@@ -38,14 +37,9 @@ def show_withdrawal(admin: Any, request: LoggedInRequest, lesson: Lesson) -> Htt
     context = build_lesson_context(admin, request, lesson, f"Withdraw {lesson}") | {
         "linked": find_linking_lessons(lesson),
         "scheduled": quizzes,
-        "planners": count_planners(lesson, request),
+        "planners": hooks.count_other_planners(lesson, request.user),
     }
     return TemplateResponse(request, "admin/lessons/withdraw.html", context)
-
-
-def count_planners(lesson: Lesson, request: LoggedInRequest) -> int:
-    """Counts the classes of other instructors that have the lesson in their plan."""
-    return int(import_string(settings.LESSONS_COUNT_PLANNERS)(lesson, request.user))
 
 
 def find_linking_lessons(lesson: Lesson) -> list[Lesson]:
@@ -68,7 +62,8 @@ def withdraw_or_republish(request: LoggedInRequest, lesson: Lesson) -> HttpRespo
     revision_number = int(base) if base.isdecimal() and len(base) < 10 else 0
     try:
         is_again = "again" in request.POST
-        if not (is_again or request.user.is_superuser) and count_planners(lesson, request):
+        is_checked = not (is_again or request.user.is_superuser)
+        if is_checked and hooks.count_other_planners(lesson, request.user):
             messages.error(request, PLANNED)
         elif not is_again:
             rights.take_hold(request.user, lesson)

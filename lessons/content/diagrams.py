@@ -9,12 +9,11 @@ from base64 import b64encode
 from dataclasses import dataclass
 from html import unescape
 
-from django.conf import settings
 from django.template.loader import render_to_string
-from django.utils.module_loading import import_string
 from markdown_it.common.utils import unescapeAll
 from markdown_it.token import Token
 
+from labs.hooks import Hook
 from lessons.content.expiry import expire_in, expiring_cache
 
 SOURCE_MAX = 5000  # characters
@@ -53,9 +52,15 @@ def read_caption(token: Token) -> str:
     return unescapeAll(caption[1]) if caption else ""
 
 
+@Hook
+def load_drawing(source: str) -> Drawing:
+    """Drawings are stored in a table, which the parser does not know."""
+    raise NotImplementedError
+
+
 @expiring_cache(maxsize=2 * COUNT_MAX)
 def find_drawing(source: str) -> Drawing:
-    drawing: Drawing = import_string(settings.LESSONS_LOAD_DRAWING)(source)
+    drawing = load_drawing(source)
     if drawing.is_provisional:
         expire_in(RECHECK_S)
     return drawing

@@ -1,14 +1,12 @@
 """Predicts how publishing a text would change the quizzes that classes have set.
 
-Lessons know no classes, so the function that `LESSONS_QUIZ_USES` names says who takes a quiz.
+Lessons know no classes, so the hook `describe_uses` says who takes a quiz.
 """
 
 from dataclasses import dataclass
 from typing import Any
 
-from django.conf import settings
-from django.utils.module_loading import import_string
-
+from labs.hooks import Hook
 from labs.users import User
 from lessons.content.text import Text, parse
 from lessons.item_bank import question_store
@@ -32,7 +30,6 @@ def describe_effects(source: str, asker: User | None = None) -> list[str]:
     attempts. Call it before publishing. Without an `asker`, it writes for the site's operator.
     """
     scheduled = Quiz.objects.exclude(schedules=None).select_related("lesson")
-    uses = import_string(settings.LESSONS_QUIZ_USES)
     opened = [block.name for block in parse(source).quizzes if not block.exam]
     return [
         f"“{exam}” is no longer an exam, so readers can practise it and see its answers."
@@ -41,13 +38,20 @@ def describe_effects(source: str, asker: User | None = None) -> list[str]:
         f"The quiz “{quiz}” {change.summary} {use}"
         for quiz in scheduled
         if (change := find_change(quiz, parse(source)))
-        for use in uses(quiz, asker, change)
+        for use in describe_uses(quiz, asker, change)
     ]
 
 
+@Hook
+def describe_uses(quiz: Quiz, asker: User | None, change: Change) -> list[str]:
+    """One text for each class that has set the quiz."""
+    raise NotImplementedError
+
+
+@Hook
 def count_answerers(uids: list[str]) -> dict[str, int]:
     """How many people have answered each of these questions, in any of its versions."""
-    return dict(import_string(settings.LESSONS_COUNT_ANSWERERS)(uids))
+    raise NotImplementedError
 
 
 def describe_change(quiz: Quiz, text: Text) -> str:

@@ -1,14 +1,13 @@
 """Who may fetch a file: whoever may see a text that shows it.
 
-The questions of a quiz follow the rules of classes, which lessons do not know, so the function that
-`LESSONS_MAY_SEE_QUESTION_FILE` names decides about their files.
+The questions of a quiz follow the rules of classes, which lessons do not know, so the hook
+`may_see_question_file` decides about their files.
 """
 
-from django.conf import settings
 from django.db.models import Q
-from django.utils.module_loading import import_string
 
 from labs.users import AnyUser
+from lessons import hooks
 from lessons.access import readers
 from lessons.access.rights import may_write
 from lessons.content.media import address_of, names_in
@@ -32,7 +31,7 @@ def may_see(user: AnyUser, name: str) -> bool:
         for one in lessons
     ):
         return True
-    return import_string(settings.LESSONS_MAY_SEE_QUESTION_FILE)(user, name)
+    return hooks.may_see_question_file(user, name)
 
 
 def list_private_files(author: AnyUser, name: str = "") -> set[str]:

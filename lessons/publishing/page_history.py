@@ -1,8 +1,8 @@
 """Keeps a page's identity when a lesson is published with other pages.
 
 The lesson records where its former headings are now, so addresses, LMS links, routes and questions
-are resolved as they are read. Plans and exams store pages by name, and the functions in
-`LESSONS_PAGES_CHANGED` update those. A page moves between lessons in two publications, in either
+are resolved as they are read. Plans and exams store pages by name, and the hook
+`follow_pages` updates those. A page moves between lessons in two publications, in either
 order, so a deleted page is looked for again whenever a lesson gains a section.
 
 What an instructor adds to a page is there to be read. An upgrade is not their choice and may come
@@ -12,10 +12,9 @@ in the middle of a term, so whoever had finished a page or a lesson before it st
 from collections.abc import Mapping, Sequence
 from functools import cache, partial
 
-from django.conf import settings
 from django.db.models import Q
-from django.utils.module_loading import import_string
 
+from lessons import hooks
 from lessons.content.course_files import is_built_in
 from lessons.content.page_changes import Comparison, CoursePage, compare_texts, find_moved_sections
 from lessons.content.pages import divide
@@ -102,8 +101,7 @@ def apply_changes(lesson: Lesson, old: LessonRevision, text: Text, comparison: C
     lesson.save(update_fields=["forwards", "deleted_pages", "route_additions"])
     moves.move_bookmarks(lesson, comparison.forwards)
     if comparison.changes or comparison.fresh:
-        for path in settings.LESSONS_PAGES_CHANGED:
-            import_string(path)(comparison)
+        hooks.follow_pages(comparison)
 
 
 def adopt_deleted_pages(target: Lesson, text: Text) -> None:

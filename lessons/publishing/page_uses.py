@@ -1,17 +1,15 @@
 """Tells an author what a new text does to the pages that plans, routes and LMS links use.
 
-Lessons know no classes, so the functions in `LESSONS_PAGE_USES` name the plans and the links.
+Lessons know no classes, so the hook `list_page_uses` names the plans and the links.
 """
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from django.conf import settings
-from django.utils.module_loading import import_string
-
 from labs.engine.faults import words
 from labs.users import User
+from lessons import hooks
 from lessons.content.page_changes import CoursePage, PageChange
 from lessons.content.text import Text, parse
 from lessons.course import outlines
@@ -78,8 +76,7 @@ def list_uses(
         for line in update_lines(route, shapes):
             if line.kind == "page":
                 yield line.name, f"the route {route.title}"
-    for path in settings.LESSONS_PAGE_USES:
-        yield from import_string(path)(parse(source).matter.number, asker)
+    yield from hooks.list_page_uses(parse(source).matter.number, asker)
 
 
 def describe_change(change: PageChange, users: list[str]) -> str:

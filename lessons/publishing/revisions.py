@@ -9,13 +9,12 @@ publishes it: what a file brings until then waits.
 
 from typing import Literal
 
-from django.conf import settings
 from django.db import transaction
 from django.db.models import Max
 from django.utils import timezone
-from django.utils.module_loading import import_string
 
 from labs.users import AnyUser, User, require_user
+from lessons import hooks
 from lessons.concepts import own_concepts
 from lessons.content import line_ends
 from lessons.content.merge import Hunk, hunks
@@ -240,7 +239,7 @@ def publish_revision(
     question_store.publish_quizzes(lesson, text, revision.author)
     indexing.index_lesson(lesson, text)
     if lesson.stores_added_pages:
-        import_string(settings.LESSONS_PLAN_ADDED_PAGES)(lesson)
+        hooks.plan_added_pages(lesson)
     if {heading.id for heading in text.sections} - {heading.id for heading in before}:
         page_history.adopt_deleted_pages(lesson, text)
 

@@ -43,6 +43,16 @@ def test_the_setup_of_django_leaves_out_the_views_and_the_libraries_for_files():
     assert not modules & (SELDOM_NEEDED | PAGES)
 
 
+def test_the_setup_of_django_fills_every_hook_without_loading_its_function():
+    said, _ = run_and_list_modules(
+        "import gc, academy.preload, django; from labs.hooks import Hook; django.setup(); "
+        "print('academy.gradebook.predictions' in sys.modules); academy.preload.load(); "
+        "gc.unfreeze(); hooks = [one for one in gc.get_objects() if type(one) is Hook]; "
+        "print({(one.find.__module__, callable(one.find())) for one in hooks})"
+    )
+    assert said.splitlines() == ["False", "{('academy.hooks', True)}"]
+
+
 @pytest.mark.slow
 def test_the_preloaded_code_holds_no_thread_and_no_connection_that_a_fork_would_share():
     said, modules = run_and_list_modules(

@@ -8,9 +8,8 @@ import pytest
 from django.contrib.auth import get_user_model
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
-from academy.web import rush
 from labs import consumers, runs
-from labs.live import admission, quotas, stream
+from labs.live import admission, quotas, rush, stream
 from labs.runs import copies
 from tests.sockets import open_socket
 

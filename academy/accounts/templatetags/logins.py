@@ -1,6 +1,6 @@
 from django import template
 
-from academy.accounts import policy
+from academy.accounts import hooks, policy
 from academy.accounts.models import User
 
 register = template.Library()
@@ -10,5 +10,5 @@ register = template.Library()
 def needs_password(user: User) -> bool:
     """Whether somebody who came by a one-time link has no way to log in again."""
     return not (
-        user.has_usable_password() or policy.has_sso_login(user) or policy.has_lms_login(user)
+        user.has_usable_password() or policy.has_sso_login(user) or hooks.has_lms_login(user)
     )

@@ -11,7 +11,7 @@ from labs.models import Run
 
 
 def match_graded_runs() -> Q:
-    """For LABS_MATCH_GRADED_RUNS. A run's place alone proves nothing, because browsers name it."""
+    """A run's place alone proves nothing, because browsers name it."""
     own = Q(item__attempt__school_class__isnull=False, item__attempt__user=OuterRef("owner"))
     begun = AttemptRun.objects.filter(own)
     is_begun = Q(Exists(begun.filter(run=OuterRef("pk"))))

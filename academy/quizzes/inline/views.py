@@ -4,13 +4,12 @@ reader returns to it in the lesson, or sees it alone if nothing could be stored.
 
 from typing import Any
 
-from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.module_loading import import_string
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from academy.accounts.guests import ensure_user
 from academy.quizzes.attempts import tries
 from academy.quizzes.homework import jobs as homework
 from academy.quizzes.inline import answers
@@ -87,7 +86,7 @@ def check_fields(request: HttpRequest, question: PageQuestion, item: AttemptItem
         row = presentation.Row(item=item, **presentation.show_answer(item, None, sent.typed))
         return {"row": row, "error": row.note or feedback.BLANK}
     try:
-        answers.check_answer(item, import_string(settings.LABS_ENSURE_USER)(request), sent.answer)
+        answers.check_answer(item, ensure_user(request), sent.answer)
     except Refused as refused:  # the answer stays in the form
         row = presentation.Row(item=item, **presentation.show_answer(item, sent.answer, sent.typed))
         return {"row": row, "error": str(refused)}

@@ -21,7 +21,7 @@ from lessons.questions.model import Question
 
 
 def may_see(user: Any, name: str) -> bool:
-    """For LESSONS_MAY_SEE_QUESTION_FILE, which asks for a visitor before it asks for a user."""
+    """Lessons ask this for a visitor before they ask it for a user."""
     naming = QuestionVersion.objects.filter(source__contains=f"media:{name}")
     versions = [one for one in naming.select_related("question") if name in names_in(one.source)]
     uids = {one.question.uid for one in versions}

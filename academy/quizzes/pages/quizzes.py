@@ -2,16 +2,15 @@
 
 from typing import Any
 
-from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.module_loading import import_string
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from academy.accounts.guests import ensure_user
 from academy.classes.access import STAFF
 from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.attempts import lifecycle
@@ -122,7 +121,7 @@ def begin(request: HttpRequest, name: str) -> HttpResponse:
         )
     if response := door.take_code(request, found, school_class):
         return response
-    user: Any = import_string(settings.LABS_ENSURE_USER)(request)
+    user = ensure_user(request)
     try:
         made = lifecycle.begin(user, found, school_class)
     except Refused as refused:

@@ -5,7 +5,6 @@ applying it and taking it back.
 from dataclasses import dataclass
 from typing import Any
 
-from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
@@ -13,7 +12,6 @@ from django.db.models import Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.utils.module_loading import import_string
 from django.utils.safestring import SafeString, mark_safe
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -21,7 +19,6 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import SchoolClass
 from academy.quizzes.marking import accepted_answers
-from academy.quizzes.marking.marks import ComingMarks
 from academy.quizzes.models import RegradeRun
 from academy.quizzes.regrades import (
     class_keys,
@@ -34,6 +31,7 @@ from academy.quizzes.regrades import (
     wrong_answers,
 )
 from academy.quizzes.regrades.deltas import PASS_PERCENT
+from academy.quizzes.regrades.hooks import review_marks
 from academy.quizzes.regrades.modes import FOR_EVERYBODY, METHODS
 from academy.quizzes.regrades.subjects import Subject, find_subject, pick_assessment
 from academy.site.refusals import Refused
@@ -327,7 +325,8 @@ def status(request: HttpRequest, pk: int, run: int) -> HttpResponse:
 @login_required
 @require_POST
 def apply(request: HttpRequest, pk: int, run: int) -> HttpResponse:
-    held = run_of(require_instructor_of_open_class(request, pk), run)
+    school_class = require_instructor_of_open_class(request, pk)
+    held = run_of(school_class, run)
     shown = request.POST.get("shown", "").split()
     previewed = {id for id in shown if not held.variants or id in held.variants}
     if previewed != set(request.POST.getlist("variants")):
@@ -336,7 +335,8 @@ def apply(request: HttpRequest, pk: int, run: int) -> HttpResponse:
         )
         return change_scope(request, pk, run)
     try:
-        with review_grades(request, held, effects.preview_applying(held), "Apply the regrade"):
+        coming = effects.preview_applying(held)
+        with review_marks(request, school_class, coming, title="Apply the regrade"):
             applied = requests.apply(run, actor=request.user, reason=request.POST.get("reason", ""))
         if "original" in request.POST and applied.is_in_force and not held.is_in_force:
             originals.correct_and_report(request, held.to_version)
@@ -348,19 +348,15 @@ def apply(request: HttpRequest, pk: int, run: int) -> HttpResponse:
 @login_required
 @require_POST
 def revert(request: HttpRequest, pk: int, run: int) -> HttpResponse:
-    held = run_of(require_instructor_of_open_class(request, pk), run)
+    school_class = require_instructor_of_open_class(request, pk)
+    held = run_of(school_class, run)
     try:
-        with review_grades(request, held, effects.preview_undoing(held), "Undo the regrade"):
+        coming = effects.preview_undoing(held)
+        with review_marks(request, school_class, coming, title="Undo the regrade"):
             requests.revert(run, actor=request.user, reason=request.POST.get("reason", ""))
     except Refused as refused:
         messages.error(request, str(refused))
     return redirect("class_regrades:regrade", pk, run)
-
-
-def review_grades(request: HttpRequest, run: RegradeRun, coming: ComingMarks, title: str) -> Any:
-    """The gradebook's `predictions.review`, which this layer cannot import."""
-    review = import_string(settings.QUIZZES_REVIEW_MARKS)
-    return review(request, run.school_class, coming, title=title)
 
 
 @login_required

@@ -1,4 +1,4 @@
-"""Who takes a quiz, in words for an author who changes it (`LESSONS_QUIZ_USES`).
+"""Who takes a quiz, in words for an author who changes it.
 
 An author who is not on the staff of a class learns its dates and numbers, but no names.
 """

@@ -9,12 +9,12 @@ from django.test.utils import CaptureQueriesContext
 
 from academy.accounts import guests, logins, one_time_links
 from academy.accounts.models import User
+from academy.accounts.websocket_user import find_user
 from academy.classes import members
 from academy.exercises import tokens
 from academy.lti.models import Identity
 from academy.settings import read_switch
 from academy.site.refusals import Refused
-from academy.web.websocket_user import find_user
 from labs import runs
 from tests import login_cases as cases
 from tests.login_cases import (

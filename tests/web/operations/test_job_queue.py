@@ -21,8 +21,7 @@ from academy.quizzes.attempts import challenges, lifecycle
 from academy.quizzes.models import Attempt, GradeEvent, RegradeRun
 from academy.studio import judgements
 from academy.studio.models import Judgement
-from academy.web import rush
-from labs.live import redis_client
+from labs.live import redis_client, rush
 from labs.studio.brief_text import parse_brief
 from lessons.models import Question, Quiz
 from lessons.publishing import revisions

@@ -11,9 +11,9 @@ import pytest
 from django.urls import resolve
 
 from academy.quizzes.preparation.demand import CeleryWorkers
-from academy.web import arrivals, page_queue, priorities, rush
+from academy.web import arrivals, page_queue, priorities
 from academy.web.priorities import ANSWER, BEGIN, ENTRY, EXAM, INVIGILATION, ORDINARY, POLL
-from labs.live import redis_client
+from labs.live import redis_client, rush
 from labs.models import Run
 
 ATTEMPT = uuid.UUID(int=7)

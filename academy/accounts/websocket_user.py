@@ -7,17 +7,15 @@ from typing import Any
 
 from channels.auth import AuthMiddleware, get_user
 from channels.sessions import CookieMiddleware, SessionMiddleware
-from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
-from django.utils.module_loading import import_string
 
+from academy.accounts.policy import find_hold
 from labs.live.threads import in_a_thread
 
 
 def find_user(scope: Any) -> Any:
     """A session that the login policy holds is anonymous here."""
     user = get_user.func(scope)
-    find_hold = import_string(settings.WEB_FIND_LOGIN_HOLD)
     return AnonymousUser() if find_hold(user, scope["session"]) else user
 
 

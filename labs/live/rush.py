@@ -32,7 +32,7 @@ async def prolong() -> None:
 
 
 def must_yield(run: Run) -> bool:
-    """Whether no worker may be asked for more of this run now. It is `LABS_MUST_YIELD`."""
+    """Whether no worker may be asked for more of this run now."""
     return time.monotonic() < ends_at_s and not run.place.is_graded
 
 
