@@ -110,7 +110,9 @@ class Argument(Expression):
         return "%s", (self,)
 
 
-def compile_once[Row](select: Callable[..., QuerySet[Any, Row]]) -> Callable[..., list[Row]]:
+def compile_once[*Arguments, Row](
+    select: Callable[[*Arguments], QuerySet[Any, Row]],
+) -> Callable[[*Arguments], list[Row]]:
     """Turns a function that builds a queryset into one that returns its rows.
 
     The function runs only once, so it must not read the clock or look at its arguments. It may only
@@ -118,7 +120,7 @@ def compile_once[Row](select: Callable[..., QuerySet[Any, Row]]) -> Callable[...
     """
 
     @wraps(select)
-    def fetch(*arguments: Any) -> list[Row]:
+    def fetch(*arguments: *Arguments) -> list[Row]:
         return run_compiled(select, arguments)
 
     return fetch

@@ -19,7 +19,7 @@ from labs.queries import compile_once, take_first
 
 
 @compile_once
-def _list_unexpired(key: str, at: datetime) -> QuerySet[Session]:
+def _list_unexpired(key: str | None, at: datetime) -> QuerySet[Session]:
     return Session.objects.filter(session_key=key, expire_date__gt=at)
 
 

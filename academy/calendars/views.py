@@ -1,5 +1,4 @@
 from datetime import UTC, timedelta
-from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -17,6 +16,7 @@ from academy.classes import codes
 from academy.learning.agendas import list_agendas
 from academy.learning.paths import Path, find_path
 from labs import clock
+from labs.users import LoggedInRequest
 
 REFRESH = timedelta(hours=1)  # a wish, which many applications ignore
 UTC_ZONE = """BEGIN:VTIMEZONE
@@ -33,9 +33,9 @@ END:VTIMEZONE
 @never_cache
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def calendar(request: HttpRequest) -> HttpResponse:
+def calendar(request: LoggedInRequest) -> HttpResponse:
     """What is overdue, the coming deadlines, and the address of their feed."""
-    user: Any = request.user
+    user = request.user
     if request.method == "POST":
         if request.POST.get("do") == "off":
             Feed.objects.filter(user=user).delete()

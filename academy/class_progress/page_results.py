@@ -7,8 +7,8 @@ the readers of a page within a whole lesson are counted in groups too.
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 
+from academy.accounts.models import User
 from academy.class_progress import sharing, topics
 from academy.class_progress.topics import Topic
 from academy.class_progress.totals import FEW, GROUP_SIZE, count_answers
@@ -43,7 +43,7 @@ class PageResults:
 
 
 def load_results(
-    school_class: SchoolClass, term: Term | None, page: CoursePage, viewer: Any
+    school_class: SchoolClass, term: Term | None, page: CoursePage, viewer: User
 ) -> PageResults:
     planned = term.find_page(page.name) if term else None
     if term is None or planned is None:

@@ -5,11 +5,12 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from academy.accounts.models import User
 from academy.class_progress import topics
 from academy.class_progress.totals import GROUP_SIZE
 from academy.classes.gates import require_staff, require_staff_member_of_open_class
@@ -19,6 +20,7 @@ from academy.planning.catalogue import load_course
 from academy.quizzes.schedules import policy
 from labs import runs
 from labs.engine.errors import LabError
+from labs.users import LoggedInRequest
 from lessons.access import readers
 from lessons.concepts.published_concepts import parse_published_text
 from lessons.content.blocks import LabBlock
@@ -28,7 +30,7 @@ PANEL_TOPICS = 3
 GONE = "That figure is no longer in its lesson."
 
 
-def build_page(request: HttpRequest, pk: int) -> dict[str, Any]:
+def build_page(request: LoggedInRequest, pk: int) -> dict[str, Any]:
     """For the `week` in the address, or else for this week and the one before."""
     found, may = require_staff(request, pk)
     course, at = load_course(), policy.now()
@@ -48,14 +50,14 @@ def build_page(request: HttpRequest, pk: int) -> dict[str, Any]:
 @login_required
 @require_safe
 @never_cache
-def show_topics(request: HttpRequest, pk: int) -> HttpResponse:
+def show_topics(request: LoggedInRequest, pk: int) -> HttpResponse:
     return render(request, "class_progress/topics.html", build_page(request, pk))
 
 
 @login_required
 @require_safe
 @never_cache
-def show_panel(request: HttpRequest, pk: int) -> HttpResponse:
+def show_panel(request: LoggedInRequest, pk: int) -> HttpResponse:
     """The overview fetches it separately, so that it does not wait for thousands of answers."""
     page = build_page(request, pk)
     page["first"] = page.get("topics", [])[:PANEL_TOPICS]
@@ -64,7 +66,7 @@ def show_panel(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def present(request: HttpRequest, pk: int) -> HttpResponse:
+def present(request: LoggedInRequest, pk: int) -> HttpResponse:
     school_class = require_staff_member_of_open_class(request, pk)
     block = find_block(request.user, request.POST.get("figure", ""), request.POST.get("topic", ""))
     try:
@@ -79,7 +81,7 @@ def present(request: HttpRequest, pk: int) -> HttpResponse:
     return redirect("class_progress:topics", pk)
 
 
-def find_block(user: Any, figure: str, topic: str) -> LabBlock | None:
+def find_block(user: User, figure: str, topic: str) -> LabBlock | None:
     """If the topic is a prediction, its question replaces the figure's task."""
     number, _, name = figure.partition("#")
     lesson = readers.find_readable(user, number)

@@ -14,6 +14,7 @@ from typing import Any
 
 from django.db import connection
 
+from academy.accounts.models import User
 from academy.class_progress import sharing
 from academy.class_progress.totals import GROUP_SIZE, Answer, Total, add_up
 from academy.classes.models import SchoolClass
@@ -84,7 +85,7 @@ def list_recent_weeks(term: Term, at: datetime) -> list[TermWeek]:
 
 
 def list_topics(
-    term: Term, weeks: Sequence[TermWeek], course: Course, viewer: Any, at: datetime
+    term: Term, weeks: Sequence[TermWeek], course: Course, viewer: User, at: datetime
 ) -> list[Topic]:
     """The worst first, by both the share and the number of wrong answers."""
     entries = [entry for week in weeks for entry in week.entries if not entry.is_missing]
@@ -96,7 +97,7 @@ def count_topics(
     school_class: SchoolClass,
     entries: Sequence[Entry],
     course: Course,
-    viewer: Any,
+    viewer: User,
     count: Count,
 ) -> list[Topic]:
     students = list(sharing.list_students(school_class))
@@ -195,7 +196,7 @@ def list_questions(
     quizzes: Mapping[str, Entry],
     shapes: Mapping[str, Shape],
     answers: Answers,
-    viewer: Any,
+    viewer: User,
     count: Count,
 ) -> Iterator[Topic]:
     counted = [key for key, given in answers.items() if count([Answer(one) for one, _ in given])]

@@ -25,6 +25,7 @@ from academy.mail import mailings, outbox
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
 from academy.web.local_addresses import keep_local
+from labs.users import LoggedInRequest
 
 REMINDER = {
     "subject": "Catching up",
@@ -34,7 +35,7 @@ REMINDER = {
 
 
 def choose_section(
-    request: HttpRequest, school_class: SchoolClass
+    request: LoggedInRequest, school_class: SchoolClass
 ) -> tuple[list[SectionFilter], SectionFilter]:
     offered = section_filter.list_filters(school_class, request.user)
     return offered, section_filter.find_filter(
@@ -94,7 +95,7 @@ def export(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def write(request: HttpRequest, pk: int) -> HttpResponse:
+def write(request: LoggedInRequest, pk: int) -> HttpResponse:
     """To those who are behind in a `section`, or to one `student`."""
     found = require_instructor_of_open_class(request, pk)
     only = request.GET.get("student", "")
@@ -124,7 +125,7 @@ def write(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "class_progress/write.html", page)
 
 
-def send(request: HttpRequest, school_class: SchoolClass, form: MessageForm) -> bool:
+def send(request: LoggedInRequest, school_class: SchoolClass, form: MessageForm) -> bool:
     try:
         mailed = mailings.announce(school_class, request.user, **form.cleaned_data)
     except Refused as refused:

@@ -19,12 +19,14 @@ archived class but its return or deletion; its staff see no runs.
 """
 
 from dataclasses import dataclass
-from typing import Any
+from typing import TypeGuard
 
 from django.db.models import QuerySet
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, Role, SchoolClass
 from labs.models import Run
+from labs.users import AnyUser
 
 OPEN_CLASSES = "classes.add_schoolclass"
 STAFF = (Role.ASSISTANT, Role.INSTRUCTOR)
@@ -42,18 +44,18 @@ class Access:
 NONE = Access()
 
 
-def is_somebody(user: Any) -> bool:
+def is_somebody(user: AnyUser) -> TypeGuard[User]:
     """Whether this is an account that can be in a class: a guest cannot, see
     docs/teaching/classes.md.
     """
     return bool(user.is_authenticated and user.is_active and not user.is_guest)
 
 
-def may_open_classes(user: Any) -> bool:
+def may_open_classes(user: AnyUser) -> bool:
     return is_somebody(user) and user.has_perm(OPEN_CLASSES)
 
 
-def access(user: Any, school_class: SchoolClass) -> Access:
+def access(user: AnyUser, school_class: SchoolClass) -> Access:
     """What `user` may do with this class."""
     if not is_somebody(user):
         return NONE
@@ -72,7 +74,7 @@ def access(user: Any, school_class: SchoolClass) -> Access:
     return Access(role=role, see=True) if role else NONE
 
 
-def managed_by(user: Any) -> QuerySet[SchoolClass]:
+def managed_by(user: AnyUser) -> QuerySet[SchoolClass]:
     """The classes this user may manage, archived ones included."""
     if not is_somebody(user):
         return SchoolClass.objects.none()
@@ -84,14 +86,14 @@ def managed_by(user: Any) -> QuerySet[SchoolClass]:
     return SchoolClass.objects.filter(pk__in=own.values("school_class"))
 
 
-def students_of(user: Any) -> QuerySet[Membership]:
+def students_of(user: User) -> QuerySet[Membership]:
     """The enrolments of students in the classes this user may manage."""
     return Membership.objects.agreed().filter(
         role=Role.STUDENT, school_class__in=managed_by(user), school_class__archived_at=None
     )
 
 
-def may_watch(user: Any, run: Run, played_in: int | None = None) -> bool:
+def may_watch(user: User, run: Run, played_in: int | None = None) -> bool:
     """Whether `user` is staff of a class in which the run's owner is a student, or of the class
     whose quiz it was `played_in`, which the student may have left since.
     """
@@ -106,7 +108,7 @@ def may_watch(user: Any, run: Run, played_in: int | None = None) -> bool:
     )
 
 
-def name_classes(asker: Any) -> dict[int, str]:
+def name_classes(asker: User) -> dict[int, str]:
     """The open classes by id, named only if the asker is on their staff, or None: the operator."""
     names = dict(SchoolClass.objects.filter(archived_at=None).values_list("pk", "name"))
     if asker is None or asker.is_superuser:

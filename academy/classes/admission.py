@@ -7,6 +7,7 @@ from typing import Any
 
 from academy.classes.models import JoinMethod, Membership, Role, SchoolClass
 from academy.classes.signals import enrolled
+from labs.users import User
 
 
 @contextmanager
@@ -34,7 +35,7 @@ def hold_attempts(school_class: SchoolClass, user_ids: Iterable[int]) -> None:
 
 def new_enrolment(
     school_class: SchoolClass,
-    user: Any,
+    user: User,
     how: JoinMethod,
     listed_as: str,
     agreed_at: datetime | None,

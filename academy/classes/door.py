@@ -4,13 +4,14 @@ The caller holds the class's row.
 """
 
 from collections.abc import Sequence
-from typing import Any
 
 from django.db.models import QuerySet
 
+from academy.accounts.models import User
 from academy.classes import matching, signals
 from academy.classes.models import Invitation, JoinMethod, JoinRequest, SchoolClass, Vacancy
 from academy.site.refusals import Refused
+from labs.ids import UserId
 
 REQUESTS_MAX = 2_500  # of a class
 
@@ -27,7 +28,7 @@ def is_guarded(school_class: SchoolClass) -> bool:
     return has_roster(school_class) or begun.exists() or school_class.vacancies.exists()
 
 
-def lets_in(school_class: SchoolClass, user: Any) -> bool:
+def lets_in(school_class: SchoolClass, user: User) -> bool:
     """Whether a newcomer joins at once, as does anybody whom single sign-on finds on the roster."""
     return (
         school_class.door_is_open
@@ -36,14 +37,14 @@ def lets_in(school_class: SchoolClass, user: Any) -> bool:
     )
 
 
-def select_request(school_class: SchoolClass, user: Any) -> QuerySet[JoinRequest]:
+def select_request(school_class: SchoolClass, user: User | UserId) -> QuerySet[JoinRequest]:
     """Also one that was declined."""
     return JoinRequest.with_declined.filter(school_class=school_class, user=user)
 
 
 def ask_for_place(
     school_class: SchoolClass,
-    user: Any,
+    user: User,
     how: JoinMethod,
     places: Sequence[Vacancy] = (),
     line: Invitation | None = None,

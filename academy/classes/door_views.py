@@ -11,6 +11,7 @@ from academy.classes.gates import require_instructor_of_open_class, require_staf
 from academy.classes.invitation_views import go_back, read_holder, read_pairs
 from academy.formats.plurals import counted
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 
 @login_required
@@ -39,7 +40,7 @@ def decline(request: HttpRequest, pk: int, join_request: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def withdraw(request: HttpRequest, pk: int) -> HttpResponse:
+def withdraw(request: LoggedInRequest, pk: int) -> HttpResponse:
     join_requests.withdraw(request.user, pk)
     messages.success(request, "You are no longer waiting for a place.")
     return redirect("classes:classes")

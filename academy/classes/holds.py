@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.site.refusals import Refused
 from lessons.models import Audience, Lesson
@@ -17,7 +18,7 @@ def select_instructors() -> QuerySet[Membership]:
     return Membership.objects.agreed().filter(role=Role.INSTRUCTOR)
 
 
-def teach_together(user: Any, other: Any) -> bool:
+def teach_together(user: User, other: Any) -> bool:
     own = select_instructors().filter(user=user, school_class__archived_at=None)
     return (
         select_instructors()

@@ -10,11 +10,13 @@ from allauth.socialaccount.models import SocialLogin
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from academy.accounts.models import User
 from academy.classes import door, matching, members, vacancies
 from academy.classes.matching import Guess, Guesses
 from academy.classes.models import Invitation, JoinMethod, JoinRequest, SchoolClass
 from academy.site.refusals import Refused
 from labs import clock
+from labs.users import AnyUser
 
 DOOR_OPEN_FOR = timedelta(hours=1)
 GUESSES_MAX = 3  # shown for one request
@@ -44,12 +46,12 @@ class Applicant:
         return f"{self.request.pk}:{self.likely.invitation.pk if self.likely else 0}"
 
 
-def select_own(user: Any) -> QuerySet[JoinRequest]:
+def select_own(user: AnyUser) -> QuerySet[JoinRequest]:
     own = JoinRequest.objects.filter(user=user.pk, school_class__archived_at=None)
     return own.select_related("school_class")
 
 
-def select_declined(user: Any) -> QuerySet[JoinRequest]:
+def select_declined(user: User) -> QuerySet[JoinRequest]:
     own = JoinRequest.with_declined.filter(user=user.pk, is_waiting=False)
     return own.select_related("school_class")
 
@@ -95,7 +97,7 @@ def decline(school_class: SchoolClass, request_id: int) -> None:
         request.save()
 
 
-def withdraw(user: Any, school_class_id: int) -> None:
+def withdraw(user: User, school_class_id: int) -> None:
     """A request that was declined before stays, or withdrawing would make the class forget that."""
     own = select_own(user).filter(school_class=school_class_id)
     own.filter(declined_at=None).delete()
@@ -143,7 +145,7 @@ def close_door(school_class: SchoolClass) -> None:
 
 
 @transaction.atomic
-def let_in_from_room(school_class: SchoolClass, user: Any) -> bool:
+def let_in_from_room(school_class: SchoolClass, user: User) -> bool:
     """Approves the request of a user who has typed an exam room's code. Raises Refused."""
     held = members.lock_open(school_class.pk)
     request = select_ordinary(held).filter(user=user).first()

@@ -1,7 +1,6 @@
 """Answers the login policy's questions about classes."""
 
 from dataclasses import dataclass
-from typing import Any
 
 from allauth.core.exceptions import ImmediateHttpResponse
 from django.db.models import QuerySet
@@ -9,6 +8,7 @@ from django.http import HttpRequest
 from django.shortcuts import render
 from django.urls import Resolver404, resolve
 
+from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.site.refusals import Refused
@@ -19,7 +19,7 @@ class OpenInvitation:
     school_class: SchoolClass
     token: str
 
-    def accept(self, request: HttpRequest, user: Any) -> None:
+    def accept(self, request: HttpRequest, user: User) -> None:
         """A refusal is raised, so that it rolls back the new account."""
         try:
             members.join_by_link(user, self.token)

@@ -19,12 +19,12 @@ import unicodedata
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any
 
 from django.db.models import F, Q, QuerySet
 from django.db.models.functions import Lower
 from django.utils import timezone
 
+from academy.accounts.models import User
 from academy.accounts.sso import domains
 from academy.classes import member_details, member_names, names, vacancies
 from academy.classes.models import Invitation, JoinRequest, Membership, Role, SchoolClass
@@ -114,7 +114,7 @@ def select_accommodated(school_class: SchoolClass) -> QuerySet[Invitation]:
     return waiting(school_class).exclude(time_factor=None, extra_attempts=0, extra_days=0)
 
 
-def select_named_lines(user: Any) -> QuerySet[Invitation]:
+def select_named_lines(user: User) -> QuerySet[Invitation]:
     """The unproven lines of all classes that name this person as single sign-on does."""
     own = domains.load_names(user)
     lines = Invitation.objects.alias(login=Lower("username"), address=Lower("email"))
@@ -122,7 +122,7 @@ def select_named_lines(user: Any) -> QuerySet[Invitation]:
     return named.exclude(ruled_out__user=user) if own else named.none()
 
 
-def list_vouched_lines(school_class: SchoolClass, user: Any) -> list[Invitation]:
+def list_vouched_lines(school_class: SchoolClass, user: User) -> list[Invitation]:
     lines = select_named_lines(user).filter(school_class=school_class)
     return [line for line in lines if not Vacancies(school_class).find_for_line(line, user)]
 

@@ -11,6 +11,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from academy.accounts.models import User
 from academy.classes import codes, door, matching, member_details, member_names, names, signals
 from academy.classes.access import is_somebody, may_open_classes
 from academy.classes.admission import enrolling, hold_attempts, new_enrolment
@@ -63,7 +64,7 @@ def check_joinable(school_class: SchoolClass) -> None:
 
 
 @transaction.atomic
-def open_class(user: Any, school_class: SchoolClass) -> SchoolClass:
+def open_class(user: User, school_class: SchoolClass) -> SchoolClass:
     """A new class with its first instructor."""
     if SchoolClass.objects.filter(created_by=user, archived_at=None).count() >= CLASSES_MAX:
         raise Refused(
@@ -84,7 +85,7 @@ def open_class(user: Any, school_class: SchoolClass) -> SchoolClass:
 
 
 @transaction.atomic
-def join_by_code(user: Any, typed: str) -> tuple[Membership | JoinRequest, bool]:
+def join_by_code(user: User, typed: str) -> tuple[Membership | JoinRequest, bool]:
     """The user's enrolment or their request for one, and whether they are in by it. Raises Refused
     with the same words for every code that does not open a class.
     """
@@ -109,7 +110,7 @@ def join_by_code(user: Any, typed: str) -> tuple[Membership | JoinRequest, bool]
 
 
 @transaction.atomic
-def join_by_link(user: Any, token: str) -> tuple[Membership | JoinRequest, bool]:
+def join_by_link(user: User, token: str) -> tuple[Membership | JoinRequest, bool]:
     """The enrolment that an invitation kept, and whether the user is in by it. The link is used up.
     For the place of a deleted account, it only makes a request.
 
@@ -157,7 +158,7 @@ def invitation(token: str) -> Invitation | None:
 
 @transaction.atomic
 def enrol(
-    school_class: SchoolClass, user: Any, how: JoinMethod, listed_as: str = ""
+    school_class: SchoolClass, user: User, how: JoinMethod, listed_as: str = ""
 ) -> tuple[Membership, bool]:
     """A student's enrolment, and whether this brought them into the class or asked them.
 
@@ -179,7 +180,7 @@ def enrol(
     return made, True
 
 
-def check_may_join(school_class: SchoolClass, user: Any, how: JoinMethod) -> None:
+def check_may_join(school_class: SchoolClass, user: User, how: JoinMethod) -> None:
     check_joinable(school_class)
     if user.is_authenticated and user.is_simulated:
         raise Refused("A simulated student cannot join another class.")
@@ -194,7 +195,7 @@ def check_may_join(school_class: SchoolClass, user: Any, how: JoinMethod) -> Non
         )
 
 
-def is_removed(school_class: SchoolClass, user: Any) -> bool:
+def is_removed(school_class: SchoolClass, user: User) -> bool:
     """Whether an instructor removed the user and has not asked them back."""
     return (
         school_class.removals.filter(user=user).exists()
@@ -469,7 +470,7 @@ def make_links(
     return found
 
 
-def suggest_time_zone(instructor: Any) -> str:
+def suggest_time_zone(instructor: User) -> str:
     """That of their latest class. static/js/time_zone.js replaces it with the browser's."""
     latest = Membership.objects.agreed().filter(user=instructor).order_by("-pk")
     return latest.values_list("school_class__time_zone", flat=True).first() or "UTC"

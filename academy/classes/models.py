@@ -3,7 +3,6 @@
 import re
 from datetime import datetime
 from decimal import Decimal
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from django.conf import settings
@@ -17,6 +16,8 @@ from academy.classes.time_zones import check_name
 from academy.formats.plurals import counted
 from academy.tables.notes import listed
 from labs import clock
+from labs.ids import ClassId, UserId
+from labs.users import User
 
 TIME_FACTOR_MAX = Decimal(5)
 EXTRA_ATTEMPTS_MAX = 10
@@ -88,7 +89,7 @@ class SchoolClass(models.Model):
         enrolments = Membership.with_dropped.filter(school_class=self).select_related("user")
         return {enrolment.user_id: enrolment.name for enrolment in enrolments}
 
-    def name_of(self, user: Any) -> str:
+    def name_of(self, user: User) -> str:
         """What an account is called in this class; without an enrolment, its user name. One query
         for all.
         """
@@ -213,6 +214,8 @@ def parse_stays(stays: list[list[str]]) -> list[tuple[datetime, datetime]]:
 
 
 class Membership(RosterDetails):
+    school_class_id: ClassId
+    user_id: UserId
     school_class = models.ForeignKey(
         SchoolClass, on_delete=models.CASCADE, related_name="memberships"
     )

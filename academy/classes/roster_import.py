@@ -14,6 +14,7 @@ from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.accounts.sso import domains
 from academy.audit import bulk
 from academy.classes import matching, member_details, member_names, members, sections
@@ -40,7 +41,7 @@ class Plan:
     row: Row
     kind: str
     text: str
-    user: Any = None
+    user: User | None = None
     enrolment: Membership | None = None
     invitation: Invitation | None = None
 
@@ -127,7 +128,7 @@ def find_person(row: Row, known: Known) -> Membership | Invitation | None:
     return person or (namesake if namesake and namesake.role != Role.STUDENT else None)
 
 
-def planned(row: Row, owner: Any, known: Known) -> Plan:
+def planned(row: Row, owner: User, known: Known) -> Plan:
     person = find_person(row, known)
     if isinstance(person, Membership):
         if person.user_id in known.enrolments:
@@ -153,7 +154,7 @@ def planned(row: Row, owner: Any, known: Known) -> Plan:
     return Plan(row=row, kind="invites", text=text)
 
 
-def of_owner(row: Row, owner: Any, known: Known) -> Plan:
+def of_owner(row: Row, owner: User, known: Known) -> Plan:
     """Single sign-on vouches that the line is about this account."""
     if enrolment := known.enrolments.get(owner.pk):
         if enrolment.role != Role.STUDENT:
@@ -241,6 +242,7 @@ def apply(school_class: SchoolClass, rows: Sequence[Row]) -> dict[str, int]:
         for one in acting:
             if one.kind == "joins":
                 name = one.row.name if one.enrolment else ""  # a newcomer's stays on the invitation
+                assert one.user
                 new_enrolment(held, one.user, JoinMethod.ROSTER, name, None)
         write_invitations(held, acting, named)
     member_details.change(

@@ -34,6 +34,7 @@ from academy.classes.views import in_order
 from academy.site.refusals import Refused
 from labs.models import Run
 from labs.pages.runs import titles
+from labs.users import LoggedInRequest
 
 RUNS_PER_PAGE = 30
 GUESSES_MAX = 200  # shown, and confirmed, at once
@@ -50,7 +51,7 @@ def review_moves(request: HttpRequest, school_class: SchoolClass) -> Any:
 
 @login_required
 @require_http_methods(["GET", "POST"])
-def open_class(request: HttpRequest) -> HttpResponse:
+def open_class(request: LoggedInRequest) -> HttpResponse:
     if not may_open_classes(request.user):
         raise PermissionDenied
     form = ClassForm(
@@ -90,7 +91,7 @@ def settings(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_GET
-def people(request: HttpRequest, pk: int) -> HttpResponse:
+def people(request: LoggedInRequest, pk: int) -> HttpResponse:
     """The roster and the invitations. Instructors also get the join code and the roster matches."""
     found, may = require_staff(request, pk)
     enrolments = in_order(

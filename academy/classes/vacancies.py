@@ -8,10 +8,10 @@ because a match only makes somebody wait.
 
 import hashlib
 from collections.abc import Iterable
-from typing import Any
 
 from allauth.socialaccount.models import SocialAccount
 
+from academy.accounts.models import User
 from academy.accounts.sso import domains
 from academy.classes.models import Invitation, Membership, SchoolClass, Vacancy
 
@@ -20,7 +20,7 @@ def name_identity(issuer: str, subject: str) -> str:
     return f"{issuer} {subject}"
 
 
-def identify_account(user: Any) -> set[str]:
+def identify_account(user: User) -> set[str]:
     identifiers = {user.username, user.email}
     for identity in SocialAccount.objects.filter(user=user):
         data = identity.extra_data
@@ -40,7 +40,7 @@ def hash_identifiers(school_class_id: int, identifiers: Iterable[str]) -> set[st
     return {hashlib.sha256(text.encode()).hexdigest() for text in texts}
 
 
-def vacate(school_class: SchoolClass, user: Any, identifiers: Iterable[str]) -> Vacancy:
+def vacate(school_class: SchoolClass, user: User, identifiers: Iterable[str]) -> Vacancy:
     """Records the vacancy while the account still has its names. The caller holds the class's row.
     The door closes, because an account with other names would walk in unrecognised.
     """
@@ -61,7 +61,7 @@ class Vacancies:
         self.school_class_id = school_class.pk
         self.rows = list(school_class.vacancies.all())
 
-    def find(self, identifiers: Iterable[str], user: Any = None) -> list[Vacancy]:
+    def find(self, identifiers: Iterable[str], user: User | None = None) -> list[Vacancy]:
         """The places of somebody with these identifiers, except those that `user` was given."""
         hashes = hash_identifiers(self.school_class_id, identifiers) if self.rows else set()
         return [
@@ -71,14 +71,14 @@ class Vacancies:
             and not (user and vacancy.taken_by_id == user.pk)
         ]
 
-    def find_for_line(self, line: Invitation, user: Any = None) -> list[Vacancy]:
+    def find_for_line(self, line: Invitation, user: User | None = None) -> list[Vacancy]:
         return self.find(identify_line(line), user)
 
-    def find_for_account(self, user: Any, identifiers: Iterable[str] = ()) -> list[Vacancy]:
+    def find_for_account(self, user: User, identifiers: Iterable[str] = ()) -> list[Vacancy]:
         return self.find({*identifiers, *identify_account(user)}, user) if self.rows else []
 
 
-def give(places: Iterable[Vacancy], user: Any) -> None:
+def give(places: Iterable[Vacancy], user: User) -> None:
     """Gives the places to a user whom an instructor has approved. Others still need approval."""
     for vacancy in places:
         vacancy.taken_by, vacancy.is_news = user, False

@@ -23,6 +23,7 @@ from academy.classes.gates import require_member_or_admin
 from academy.classes.models import JoinRequest, Membership, Role, SchoolClass
 from academy.formats import collation
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest, require_user
 from lessons.access.snapshots import use_snapshot
 
 STAFF_FIRST: list[str] = [Role.INSTRUCTOR, Role.ASSISTANT, Role.STUDENT]
@@ -31,9 +32,9 @@ CLASSES_PER_PAGE = 50
 
 @login_required
 @require_GET
-def class_list(request: HttpRequest) -> HttpResponse:
+def class_list(request: LoggedInRequest) -> HttpResponse:
     """The asker's classes, archived ones last. An administrator also finds all the others."""
-    user: Any = request.user  # logged in
+    user = request.user
     held = Membership.with_dropped.filter(user=user).select_related("school_class", "user")
     asked = [
         enrolment
@@ -79,10 +80,10 @@ def list_other_classes(request: HttpRequest, own: list[int]) -> dict[str, Any]:
 
 @login_required
 @require_GET
-def school_class(request: HttpRequest, pk: int) -> HttpResponse:
+def school_class(request: LoggedInRequest, pk: int) -> HttpResponse:
     """The overview: what needs attention for the staff, and what is due for a student."""
     found, may = require_member_or_admin(request, pk)
-    user: Any = request.user  # logged in
+    user = request.user
     people = found.memberships.agreed().select_related("user", "section")
     own = people.filter(user=user).first()
     page: dict[str, Any] = {"class": found, "may": may, "own": own}
@@ -148,13 +149,13 @@ def invited(request: HttpRequest, token: str) -> HttpResponse:
     """By an invitation's link. A look changes nothing; the button uses it up."""
     slowed_by_address(request)
     found = members.invitation(token)
-    user: Any = request.user
+    user = request.user
     needs_account = not user.is_authenticated or user.is_guest
     enrolment = None
     if found is not None and not needs_account:
         enrolment = (
             Membership.objects.agreed()
-            .filter(school_class=found.school_class, user=user)
+            .filter(school_class=found.school_class, user=user.pk)
             .select_related("user")
             .first()
         )
@@ -172,7 +173,7 @@ def invited(request: HttpRequest, token: str) -> HttpResponse:
         }
         return render(request, "classes/invited.html", page, status=200 if found else 410)
     try:
-        joined, is_new = members.join_by_link(request.user, token)
+        joined, is_new = members.join_by_link(require_user(user), token)
     except Refused as refused:
         return render(
             request, "classes/invited.html", {"found": None, "refused": str(refused)}, status=410
@@ -206,7 +207,7 @@ def welcome(request: HttpRequest, enrolment: Membership | JoinRequest, is_in: bo
 
 @login_required
 @require_POST
-def answer(request: HttpRequest, pk: int) -> HttpResponse:
+def answer(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Whoever was asked into a class takes the enrolment or declines it."""
     enrolment = get_object_or_404(
         Membership.objects.select_related("school_class"),
@@ -227,7 +228,7 @@ def answer(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def leave(request: HttpRequest, pk: int) -> HttpResponse:
+def leave(request: LoggedInRequest, pk: int) -> HttpResponse:
     found, _ = require_member_or_admin(request, pk)
     enrolment = get_object_or_404(Membership, school_class=found, user=request.user)
     try:

@@ -2,10 +2,10 @@
 
 from collections.abc import Collection, Hashable, Iterable
 from dataclasses import dataclass, replace
-from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from academy.accounts.models import User
 from academy.classes import holds
 from academy.classes.models import SchoolClass
 from academy.exams.models import Exam
@@ -62,12 +62,12 @@ def describe_versions(exam: Exam, versions: Iterable[QuestionVersion | None]) ->
     ]
 
 
-def select_allowed(school_class: SchoolClass, user: Any) -> QuerySet[Question]:
+def select_allowed(school_class: SchoolClass, user: User) -> QuerySet[Question]:
     usable = select_listed(user).filter(is_withdrawn=False, type__in=registry.types())
     return usable.exclude(lesson__in=holds.select_withheld(school_class))
 
 
-def find_available(school_class: SchoolClass, user: Any, uids: Collection[str]) -> set[str]:
+def find_available(school_class: SchoolClass, user: User, uids: Collection[str]) -> set[str]:
     """Those that the user, or another instructor of the class, may still use."""
     colleagues = holds.select_instructors().filter(school_class=school_class).exclude(user=user)
     available: set[str] = set()
@@ -79,7 +79,7 @@ def find_available(school_class: SchoolClass, user: Any, uids: Collection[str]) 
 
 
 def search_questions(
-    allowed: QuerySet[Question], user: Any, criteria: Criteria
+    allowed: QuerySet[Question], user: User, criteria: Criteria
 ) -> QuerySet[Question]:
     """Also finds the user's own questions that name no pages, since they may suit any exam."""
     on_pages = selection.filter_questions(Question.objects.all(), Criteria(pages=criteria.pages))
@@ -87,7 +87,7 @@ def search_questions(
     return selection.filter_questions(in_scope, replace(criteria, pages=()))
 
 
-def list_drawable(exam: Exam, user: Any, search: Criteria | None = None) -> list[Candidate]:
+def list_drawable(exam: Exam, user: User, search: Criteria | None = None) -> list[Candidate]:
     """The candidates for a draw: quick types unless others are asked for, and nothing
     from the exam of a lesson, which its author is probably saving for another day. Nor does it
     take a question whose key is known: a quick public one with a fixed key, or one that a class

@@ -11,6 +11,7 @@ from decimal import Decimal
 from functools import cached_property
 from typing import Any
 
+from academy.accounts.models import User
 from academy.exams import candidates, scope
 from academy.exams.candidates import Candidate
 from academy.exams.models import Exam, Slot
@@ -59,7 +60,7 @@ class Draft:
     exam: Exam
     schedule: QuizSchedule | None
     rows: list[Row]
-    user: Any
+    user: User
 
     @cached_property
     def sample(self) -> list[Candidate]:
@@ -188,7 +189,7 @@ class Draft:
         return [row.build_quiz_slot() for row in self.rows]
 
 
-def load_draft(exam: Exam, user: Any, *, is_changed: bool = False) -> Draft:
+def load_draft(exam: Exam, user: User, *, is_changed: bool = False) -> Draft:
     """`is_changed`: the slots have been edited, so even a set exam needs new pools."""
     schedule = exam.find_schedule()
     known = load_candidates(exam, schedule, user)
@@ -206,7 +207,7 @@ def load_draft(exam: Exam, user: Any, *, is_changed: bool = False) -> Draft:
     return Draft(exam=exam, schedule=schedule, rows=rows, user=user)
 
 
-def load_candidates(exam: Exam, schedule: QuizSchedule | None, user: Any) -> dict[str, Candidate]:
+def load_candidates(exam: Exam, schedule: QuizSchedule | None, user: User) -> dict[str, Candidate]:
     uids = {uid for slot in exam.slots for uid in slot["candidates"]}
     asked = uids & schedule.quiz.uids if schedule else set()
     available = asked | candidates.find_available(exam.school_class, user, uids - asked)

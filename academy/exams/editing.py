@@ -4,10 +4,10 @@ schedule, and raises Refused. A change to a set exam reaches its quiz at once.
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import SchoolClass
 from academy.exams import balance, candidates, setting
@@ -24,7 +24,7 @@ STALE = "That question is no longer in the exam, which was changed in the meanti
 
 @transaction.atomic
 def create_exam(
-    school_class: SchoolClass, user: Any, *, title: str, minutes: int, parts: list[Part]
+    school_class: SchoolClass, user: User, *, title: str, minutes: int, parts: list[Part]
 ) -> Exam:
     if members.lock_open(school_class.pk).exams.count() >= EXAMS_MAX:
         raise Refused(f"A class can have at most {EXAMS_MAX} exams. Delete a draft first.")
@@ -34,7 +34,7 @@ def create_exam(
     return exam
 
 
-def fill_slots(exam: Exam, user: Any, rows: Sequence[Row]) -> None:
+def fill_slots(exam: Exam, user: User, rows: Sequence[Row]) -> None:
     """Keeps the pinned rows and draws the rest. An exam without pages draws nothing."""
     if not exam.parts:
         return
@@ -63,7 +63,7 @@ def drop_rejected(exam: Exam, offered: list[Candidate]) -> list[Candidate]:
 
 
 @contextmanager
-def change_exam(exam: Exam, user: Any) -> Iterator[Draft]:
+def change_exam(exam: Exam, user: User) -> Iterator[Draft]:
     """Yields the exam as it is now, and stores what the block does to `exam`."""
     with transaction.atomic():
         schedule = setting.lock_exam(exam)
@@ -84,7 +84,7 @@ def get_row(draft: Draft, slot_id: str) -> Row:
     raise Refused(STALE)
 
 
-def change_outline(exam: Exam, user: Any, *, title: str, minutes: int, parts: list[Part]) -> None:
+def change_outline(exam: Exam, user: User, *, title: str, minutes: int, parts: list[Part]) -> None:
     """A new title alone leaves the questions as they are."""
     with change_exam(exam, user) as draft:
         needs_draw = (minutes, parts) != (draft.limit_minutes, exam.parts)
@@ -98,7 +98,7 @@ def change_outline(exam: Exam, user: Any, *, title: str, minutes: int, parts: li
             fill_slots(exam, user, draft.rows)
 
 
-def arrange_slots(exam: Exam, user: Any, data: Mapping[str, str]) -> None:
+def arrange_slots(exam: Exam, user: User, data: Mapping[str, str]) -> None:
     """Takes the points and the order from the form of the Questions part."""
     with change_exam(exam, user) as draft:
         layout = arranging.read_layout(
@@ -125,13 +125,13 @@ def save_instructions(exam: Exam, text: str) -> None:
     exam.save(update_fields=["instructions"])
 
 
-def draw_again(exam: Exam, user: Any) -> None:
+def draw_again(exam: Exam, user: User) -> None:
     with change_exam(exam, user) as draft:
         exam.minutes = draft.limit_minutes
         fill_slots(exam, user, draft.rows)
 
 
-def swap_slot(exam: Exam, user: Any, slot_id: str) -> None:
+def swap_slot(exam: Exam, user: User, slot_id: str) -> None:
     with change_exam(exam, user) as draft:
         row = get_row(draft, slot_id)
         others = [other.pool[0] for other in draft.rows if other.pool and other is not row]
@@ -151,7 +151,7 @@ def swap_slot(exam: Exam, user: Any, slot_id: str) -> None:
         row.slot["is_pinned"] = False
 
 
-def remove_slot(exam: Exam, user: Any, slot_id: str) -> None:
+def remove_slot(exam: Exam, user: User, slot_id: str) -> None:
     with change_exam(exam, user) as draft:
         row = get_row(draft, slot_id)
         reject_row(exam, row)
@@ -167,7 +167,7 @@ def reject_row(exam: Exam, row: Row) -> None:
         ]
 
 
-def pin_question(exam: Exam, user: Any, uid: str) -> str:
+def pin_question(exam: Exam, user: User, uid: str) -> str:
     """Every paper gets this question of its pool. Returns the id of the slot."""
     with change_exam(exam, user) as draft:
         slot = next((row.slot for row in draft.rows if uid in row.uids), None)
@@ -177,7 +177,7 @@ def pin_question(exam: Exam, user: Any, uid: str) -> str:
     return slot["id"]
 
 
-def unpin_slot(exam: Exam, user: Any, slot_id: str) -> None:
+def unpin_slot(exam: Exam, user: User, slot_id: str) -> None:
     with change_exam(exam, user) as draft:
         row = get_row(draft, slot_id)
         if row.pool:
@@ -186,7 +186,7 @@ def unpin_slot(exam: Exam, user: Any, slot_id: str) -> None:
         row.slot["is_pinned"] = False
 
 
-def add_question(exam: Exam, user: Any, uid: str) -> None:
+def add_question(exam: Exam, user: User, uid: str) -> None:
     """Adds it pinned."""
     with change_exam(exam, user):
         question = candidates.select_allowed(exam.school_class, user).filter(uid=uid).first()
@@ -199,7 +199,7 @@ def add_question(exam: Exam, user: Any, uid: str) -> None:
             suggest_points(exam.slots[-1], candidate)
 
 
-def add_draw(exam: Exam, user: Any, criteria: Criteria) -> None:
+def add_draw(exam: Exam, user: User, criteria: Criteria) -> None:
     """It may take the question of an earlier draw that has another one to fall back on."""
     with change_exam(exam, user) as draft:
         drawable = candidates.list_drawable(exam, user, criteria)

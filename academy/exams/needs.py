@@ -1,10 +1,11 @@
 """Lists the decisions that others' edits and upgrades leave to a class's instructors."""
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from django.urls import reverse
 
+from academy.accounts.models import User
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
 from academy.planning import openings
@@ -24,7 +25,7 @@ class Need(NamedTuple):
     text: str
 
 
-def list_needs(school_class: SchoolClass, user: Any) -> Iterator[Need]:
+def list_needs(school_class: SchoolClass, user: User) -> Iterator[Need]:
     pk = school_class.pk
     exams = school_class.quiz_schedules.filter(is_homework=False, ungraded_at=None)
     coming = set(closing.select_open(exams, policy.now()).values_list("pk", flat=True))
@@ -69,7 +70,7 @@ def count_practised(exam: QuizSchedule) -> int:
     return sum(map(is_quick, fixed.values_list("type", flat=True)))
 
 
-def list_publishable(user: Any) -> list[Quiz]:
+def list_publishable(user: User) -> list[Quiz]:
     """Those that an upgrade made private, once no class is still to be asked their questions."""
     private = Quiz.objects.filter(is_exam=True, is_asked=True).exclude(public_display="")
     own = [

@@ -18,6 +18,7 @@ from academy.quiz_management.views import schedule_of
 from academy.quizzes.regrades import corrections
 from academy.site.refusals import Refused
 from academy.web.parameters import to_non_negative_int
+from labs.users import LoggedInRequest
 
 STUDENTS = (1, 2, 3)
 
@@ -25,7 +26,7 @@ STUDENTS = (1, 2, 3)
 @login_required
 @require_safe
 @never_cache
-def preview_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+def preview_exam(request: LoggedInRequest, pk: int, exam_id: int) -> HttpResponse:
     exam = get_exam(request, pk, exam_id, archived=True)
     student, show_key = to_non_negative_int(request.GET.get("student", "1")), "key" in request.GET
     if student not in STUDENTS:
@@ -42,7 +43,7 @@ def preview_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def list_versions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+def list_versions(request: LoggedInRequest, pk: int, exam_id: int) -> HttpResponse:
     exam, form = get_exam(request, pk, exam_id, archived=True), PrintForm(request.POST or None)
     try:
         if form.is_valid():
@@ -66,7 +67,7 @@ def list_versions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 @login_required
 @require_safe
 @never_cache
-def show_papers(request: HttpRequest, pk: int, exam_id: int, show_key: bool) -> HttpResponse:
+def show_papers(request: LoggedInRequest, pk: int, exam_id: int, show_key: bool) -> HttpResponse:
     """The versions that `?version=` names, or their keys."""
     exam = get_exam(request, pk, exam_id, archived=True)
     numbers = [to_non_negative_int(text) for text in request.GET.getlist("version")[:VERSIONS_MAX]]

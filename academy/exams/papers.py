@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from academy.accounts.models import User
 from academy.exams.drafts import Draft, load_draft
 from academy.exams.models import Exam, Paper
 from academy.quiz_management import marking, scheduling
@@ -76,7 +77,7 @@ def deal_items(
     return items
 
 
-def store_papers(exam: Exam, user: Any, count: int) -> None:
+def store_papers(exam: Exam, user: User, count: int) -> None:
     """Adds versions until the exam as it is now has so many. It holds no lock, because it may wait
     for a prediction's run. Raises Refused.
     """

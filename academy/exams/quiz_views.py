@@ -7,7 +7,7 @@ school's own quiz becomes private in its lesson's text.
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db import transaction
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
@@ -23,6 +23,7 @@ from academy.planning.models import Item
 from academy.quiz_management import graded_items
 from academy.quizzes.schedules import kept_questions
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.content import privacy
 from lessons.item_bank import public_questions, question_store, selection
@@ -35,7 +36,7 @@ STALE = "Somebody published this lesson in the meantime. Try again."
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def examine_quiz(request: HttpRequest, pk: int, name: str) -> HttpResponse:
+def examine_quiz(request: LoggedInRequest, pk: int, name: str) -> HttpResponse:
     school_class = require_instructor_of_open_class(request, pk)
     asked = public_questions.select_asked_quizzes().exclude(
         lesson__in=select_withheld(school_class)
@@ -70,7 +71,7 @@ def examine_quiz(request: HttpRequest, pk: int, name: str) -> HttpResponse:
     return render(request, "exams/from_quiz.html", page)
 
 
-def draft_exam(request: HttpRequest, school_class: SchoolClass, quiz: Quiz) -> Exam:
+def draft_exam(request: LoggedInRequest, school_class: SchoolClass, quiz: Quiz) -> Exam:
     """Raises Refused."""
     sections = selection.map_sections()
     needed = Question.objects.filter(uid__in=quiz.uids).values_list("pages", flat=True)
@@ -86,7 +87,7 @@ def draft_exam(request: HttpRequest, school_class: SchoolClass, quiz: Quiz) -> E
 
 
 @transaction.atomic
-def publish(request: HttpRequest, quiz: Quiz, *, is_private: bool) -> None:
+def publish(request: LoggedInRequest, quiz: Quiz, *, is_private: bool) -> None:
     """Authors' drafts change too, or publishing one would undo it. Raises Refused."""
     lesson = quiz.lesson
     if lesson is None or lesson.published is None:
@@ -113,7 +114,7 @@ def publish(request: HttpRequest, quiz: Quiz, *, is_private: bool) -> None:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def offer_publishing(request: HttpRequest, pk: int, name: str) -> HttpResponse:
+def offer_publishing(request: LoggedInRequest, pk: int, name: str) -> HttpResponse:
     """For a quiz that an upgrade made private, because a class was to be asked its questions."""
     school_class = require_instructor_of_open_class(request, pk)
     quiz = next((one for one in needs.list_publishable(request.user) if one.name == name), None)

@@ -7,6 +7,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import QuerySet
 
+from academy.accounts.models import User
 from academy.audit.models import record
 from academy.classes import members
 from academy.classes.models import SchoolClass
@@ -37,7 +38,7 @@ def lock_exam(exam: Exam) -> QuizSchedule | None:
 @transaction.atomic
 def set_exam(
     exam: Exam,
-    user: Any,
+    user: User,
     *,
     rules: Mapping[str, Any],
     points: Decimal = graded_items.POINTS,
@@ -148,8 +149,8 @@ def remove_left_out(exam: Exam, schedule: QuizSchedule) -> None:
         slot["candidates"] = [uid for uid in slot["candidates"] if uid not in schedule.left_out]
     exam.slots = [slot for slot in exam.slots if slot["candidates"]]
     exam.rejected = [*exam.rejected, *schedule.left_out]
-    if exam.slots:
-        update_quiz(load_draft(exam, exam.school_class.created_by), schedule)
+    if exam.slots and (instructor := exam.school_class.created_by):
+        update_quiz(load_draft(exam, instructor), schedule)
         schedule.left_out = []
         schedule.save(update_fields=["left_out"])
     exam.save()

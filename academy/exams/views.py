@@ -21,6 +21,7 @@ from academy.question_bank.filters import match_word
 from academy.quiz_management import arranging
 from academy.quiz_management.views import schedule_of, warn
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 RESULTS_PER_PAGE = 25
 SLOT_ACTIONS = {
@@ -64,7 +65,7 @@ def find_exam(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def create_exam(request: HttpRequest, pk: int) -> HttpResponse:
+def create_exam(request: LoggedInRequest, pk: int) -> HttpResponse:
     school_class = require_instructor_of_open_class(request, pk)
     form = OutlineForm(school_class, request.POST or None)
     try:
@@ -80,7 +81,7 @@ def create_exam(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def change_outline(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+def change_outline(request: LoggedInRequest, pk: int, exam_id: int) -> HttpResponse:
     exam = get_exam(request, pk, exam_id)
     form = OutlineForm(exam.school_class, request.POST or None, load_draft(exam, request.user))
     try:
@@ -95,7 +96,7 @@ def change_outline(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 @login_required
 @require_safe
 @never_cache
-def show_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+def show_exam(request: LoggedInRequest, pk: int, exam_id: int) -> HttpResponse:
     exam = get_exam(request, pk, exam_id, archived=True)
     draft = load_draft(exam, request.user)
     draft.prepare_runs()
@@ -106,7 +107,7 @@ def show_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def edit_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+def edit_exam(request: LoggedInRequest, pk: int, exam_id: int) -> HttpResponse:
     """Returns to the place on the page at which the button was pressed."""
     exam, user = get_exam(request, pk, exam_id), request.user
     data = request.POST.dict()
@@ -146,7 +147,7 @@ def edit_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def add_questions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+def add_questions(request: LoggedInRequest, pk: int, exam_id: int) -> HttpResponse:
     """The search stands in the query, also when one of its results or a draw is posted."""
     exam, user = get_exam(request, pk, exam_id), request.user
     form = SearchForm(request.GET)
@@ -188,7 +189,7 @@ def add_questions(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
 
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def set_exam(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+def set_exam(request: LoggedInRequest, pk: int, exam_id: int) -> HttpResponse:
     exam = get_exam(request, pk, exam_id)
     draft, form = load_draft(exam, request.user), SetForm(exam, request.POST or None)
     if draft.schedule:

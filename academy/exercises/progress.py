@@ -73,13 +73,13 @@ def standings(user: AnyUser) -> dict[str, ExerciseProgress]:
 
 
 @compile_once
-def _list_begun(user: int) -> QuerySet[Version, str]:
+def _list_begun(user: int | None) -> QuerySet[Version, str]:
     own = Version.objects.filter(ON_TRACK, user=user)
     return own.order_by().values_list("slug", flat=True).distinct()
 
 
 @compile_once
-def _list_achievements(user: int) -> QuerySet[Achievement]:
+def _list_achievements(user: int | None) -> QuerySet[Achievement]:
     return Achievement.objects.filter(user=user)
 
 

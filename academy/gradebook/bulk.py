@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import cell_values, grid
@@ -54,7 +55,7 @@ def override_cells(
     school_class: SchoolClass,
     marks: Iterable[tuple[int, Column, Decimal | None]],
     *,
-    actor: Any,
+    actor: User,
     reason: str,
 ) -> int:
     """Set each (user, column, points) by hand, for one reason. The caller holds the enrolments.
@@ -86,7 +87,7 @@ def override_cells(
 
 @transaction.atomic
 def exempt_student(
-    enrolment: Membership, columns: Iterable[Column], *, actor: Any, reason: str
+    enrolment: Membership, columns: Iterable[Column], *, actor: User, reason: str
 ) -> int:
     """Exempts a student from columns of their class, and returns how many exemptions are new.
     Raises Refused.
@@ -94,7 +95,7 @@ def exempt_student(
     if not reason.strip():
         raise Refused("Give a reason. It is kept with each exemption and the student can read it.")
     school_class = members.lock_open(enrolment.school_class_id)
-    if cell_values.lock_enrolment(school_class.pk, enrolment.user_id) is None:
+    if cell_values.lock_enrolment(enrolment.school_class_id, enrolment.user_id) is None:
         raise Refused(f"{enrolment.name} is not a student of this class.")
     cells = grid.load_logged_cells(school_class, enrolment.user)
     events = [
@@ -148,7 +149,7 @@ def find_missing_work(column: Column) -> MissingWork:
 
 
 @transaction.atomic
-def count_missing(column: Column, *, actor: Any) -> int:
+def count_missing(column: Column, *, actor: User) -> int:
     """Gives a zero for each piece of missing work. It is not an override, so work that is submitted
     later replaces it. Raises Refused.
     """
@@ -169,7 +170,7 @@ def count_missing(column: Column, *, actor: Any) -> int:
 
 
 @transaction.atomic
-def take_back_missing(column: Column, *, actor: Any) -> int:
+def take_back_missing(column: Column, *, actor: User) -> int:
     """Empties the cells that have a zero for missing work."""
     school_class = lock_class(column.school_class_id)
     column = reload_column(column)
@@ -194,7 +195,7 @@ def append_grades(
     enrolments: list[Membership],
     points: Decimal | None,
     why: dict[str, Any],
-    actor: Any,
+    actor: User,
     reason: str,
 ) -> int:
     events = [

@@ -16,6 +16,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Count, Q, QuerySet
 
+from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.gradebook import categories, paper_marks, results, signals
@@ -29,6 +30,7 @@ from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.curves import Curve
 from academy.quizzes.schedules.policy import Policy
 from academy.site.refusals import Refused
+from labs.ids import ClassId
 
 State = GradebookEvent.State
 BY_HAND = results.BY_HAND
@@ -104,7 +106,7 @@ def check_room(school_class: SchoolClass) -> None:
         )
 
 
-def lock_enrolment(school_class_id: int, user_id: int) -> Membership | None:
+def lock_enrolment(school_class_id: ClassId, user_id: int) -> Membership | None:
     """Locks the student's enrolment, which guards all their cells in the class."""
     return (
         Membership.with_dropped.graded()
@@ -115,7 +117,11 @@ def lock_enrolment(school_class_id: int, user_id: int) -> Membership | None:
 
 
 def handle_marked(
-    sender: Any, attempts: Iterable[Attempt], actor: Any = None, reason: str = "", **kwargs: Any
+    sender: Any,
+    attempts: Iterable[Attempt],
+    actor: User | None = None,
+    reason: str = "",
+    **kwargs: Any,
 ) -> None:
     """Receives `academy.quizzes.signals.marked`."""
     post_grades(attempts, actor=actor, reason=reason)
@@ -325,7 +331,13 @@ def aggregate_scores(aggregate: str, fractions: list[Decimal]) -> Decimal:
 
 
 def record_decision(
-    column: Column, user: Any, state: str, *, actor: Any, reason: str, points: Decimal | None = None
+    column: Column,
+    user: User,
+    state: str,
+    *,
+    actor: User,
+    reason: str,
+    points: Decimal | None = None,
 ) -> GradebookEvent:
     """Overrides a cell, exempts the student, or lifts an earlier decision. Raises Refused."""
     if state not in (*BY_HAND, State.LIFTED):
@@ -358,7 +370,7 @@ def record_decision(
 
 
 def record_extension(
-    column: Column, user: Any, *, actor: Any, reason: str, why: dict[str, Any]
+    column: Column, user: User, *, actor: User, reason: str, why: dict[str, Any]
 ) -> GradebookEvent | None:
     """Notes in a cell's log that the student now has different rules, which does not change the
     cell's value. Returns None if the student is not enrolled.
@@ -428,7 +440,7 @@ def find_overrides(schedule: QuizSchedule, **signal: Any) -> dict[int, str]:
     }
 
 
-def repost_quiz(schedule: QuizSchedule, user: Any = None, **by: Any) -> int:
+def repost_quiz(schedule: QuizSchedule, user: User | None = None, **by: Any) -> int:
     """Recomputes the cells of a quiz from its attempts, and returns how many changed."""
     column = Column.objects.filter(schedule=schedule).first()
     if column is None:

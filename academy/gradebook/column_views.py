@@ -19,6 +19,7 @@ from academy.gradebook.models import Column
 from academy.gradebook.numbers import format_percent, format_points
 from academy.gradebook.views import get_column_or_404, may_change
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 PLACES_MAX = 1000
 TITLES = {
@@ -71,7 +72,7 @@ def manage_columns(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "POST"])
 @never_cache
-def manage_column(request: HttpRequest, pk: int, column: int) -> HttpResponse:
+def manage_column(request: LoggedInRequest, pk: int, column: int) -> HttpResponse:
     """Shows a column's students and settings, and handles the actions on it."""
     school_class, may = require_staff(request, pk)
     record = get_column_or_404(school_class, column)
@@ -105,7 +106,7 @@ def manage_column(request: HttpRequest, pk: int, column: int) -> HttpResponse:
     )
 
 
-def perform_action(request: HttpRequest, column: Column, form: ColumnForm) -> str:
+def perform_action(request: LoggedInRequest, column: Column, form: ColumnForm) -> str:
     """Performs the requested action and returns a message about it. Raises Refused."""
     action = request.POST.get("do", "")
     if action == "save":

@@ -13,6 +13,7 @@ from typing import Any
 
 from django.db import connection, transaction
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import cell_values, grid
 from academy.gradebook.cell_values import EMPTY, State
@@ -26,7 +27,7 @@ class Difference:
 
     school_class: SchoolClass
     column: Column
-    user: Any
+    user: User
     what: str
     logged: str
     computed: str

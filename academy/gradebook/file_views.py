@@ -37,12 +37,13 @@ from academy.quizzes.models import Mode
 from academy.quizzes.regrades import corrections
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
+from labs.users import LoggedInRequest
 
 
 @login_required
 @require_GET
 @never_cache
-def export_grades(request: HttpRequest, pk: int) -> HttpResponse:
+def export_grades(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Downloads the grades of all students, or of one `section`. Only instructors get addresses."""
     school_class, may = require_staff(request, pk)
     filters = section_filter.list_filters(school_class, request.user)
@@ -72,7 +73,7 @@ def export_grades(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_GET
 @never_cache
-def show_lms_options(request: HttpRequest, pk: int) -> HttpResponse:
+def show_lms_options(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Shows the options and warnings for a Canvas or Moodle file before it is downloaded."""
     school_class, may = require_staff(request, pk)
     filters = section_filter.list_filters(school_class, request.user)
@@ -139,7 +140,7 @@ def apply_import(
     return redirect("gradebook:grid", school_class.pk)
 
 
-def set_grades(request: HttpRequest, school_class: SchoolClass, plan: Plan, reason: str) -> int:
+def set_grades(request: LoggedInRequest, school_class: SchoolClass, plan: Plan, reason: str) -> int:
     marks = [(change.enrolment.user_id, change.column, change.after) for change in plan.changes]
     return bulk.override_cells(school_class, marks, actor=request.user, reason=reason)
 

@@ -26,6 +26,7 @@ from academy.gradebook.forms import FinalGradeForm, FinaliseForm, ReasonForm
 from academy.gradebook.views import get_enrolment_or_404, may_change
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
+from labs.users import LoggedInRequest
 from lessons.access.snapshots import use_snapshot
 
 
@@ -69,7 +70,7 @@ def show_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @never_cache
 @require_recent_login
-def confirm_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
+def confirm_final_grades(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Finalises or updates the grades that the parameter `seen` identifies."""
     school_class = require_instructor_of_open_class(request, pk)
     is_final = final_grades.find_released_column(school_class) is not None
@@ -105,7 +106,7 @@ def confirm_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "gradebook/finalise.html", page, status=422 if form.errors else 200)
 
 
-def finalise_grades(request: HttpRequest, school_class: SchoolClass, reason: str) -> None:
+def finalise_grades(request: LoggedInRequest, school_class: SchoolClass, reason: str) -> None:
     digest = request.GET.get("seen", "")
     try:
         count = finalising.finalise(school_class, digest=digest, actor=request.user, reason=reason)
@@ -141,7 +142,7 @@ def withdraw_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @never_cache
 @require_recent_login
-def change_final_grade(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
+def change_final_grade(request: LoggedInRequest, pk: int, enrolment: int) -> HttpResponse:
     """Overrides a student's grade, gives an Incomplete, or returns to the calculated grade."""
     school_class = require_instructor_of_open_class(request, pk)
     membership = get_enrolment_or_404(school_class, enrolment)

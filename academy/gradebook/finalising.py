@@ -12,6 +12,7 @@ from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.audit.models import record
 from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import bulk, cell_values, final_grades, grid
@@ -85,7 +86,7 @@ def compute_digest(standings: Iterable[Standing]) -> str:
 
 
 @transaction.atomic
-def finalise(school_class: SchoolClass, *, digest: str, actor: Any, reason: str = "") -> int:
+def finalise(school_class: SchoolClass, *, digest: str, actor: User, reason: str = "") -> int:
     """Freezes and releases the grades, and returns how many it wrote. Once they are final, it
     updates those that are outdated, which needs a reason.
     """
@@ -116,7 +117,7 @@ def decide_grade(
     state: str,
     *,
     digest: str,
-    actor: Any,
+    actor: User,
     reason: str,
     percent: Decimal | None = None,
 ) -> None:
@@ -176,7 +177,7 @@ def ensure_column(school_class: SchoolClass) -> Column:
 
 
 def freeze_totals(
-    column: Column, standings: Iterable[Standing], *, actor: Any, reason: str
+    column: Column, standings: Iterable[Standing], *, actor: User, reason: str
 ) -> None:
     """Logs today's totals and scale, except where the released grade already has them."""
     events = [

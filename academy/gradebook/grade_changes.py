@@ -19,7 +19,7 @@ import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from django.contrib import messages
 from django.db import transaction
@@ -30,6 +30,7 @@ from django.utils.cache import add_never_cache_headers
 from django.utils.deprecation import MiddlewareMixin
 from django_htmx.http import reselect, retarget
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, SchoolClass
 from academy.formats.plurals import counted
 from academy.gradebook import grid, missing_work
@@ -124,7 +125,7 @@ class Changes:
 class Snapshot:
     """The gradebook of a class, or one student's row of it, at one moment."""
 
-    def __init__(self, school_class: SchoolClass, user: Any = None) -> None:
+    def __init__(self, school_class: SchoolClass, user: User | None = None) -> None:
         self.school_class, self.user = school_class, user
         self.columns = grid.list_columns(school_class)
         self.scale = list(school_class.letter_grades.all())
@@ -217,7 +218,7 @@ class Unreviewed(Exception):
 def review(
     request: HttpRequest,
     school_class: SchoolClass,
-    user: Any = None,
+    user: User | None = None,
     *,
     title: str = "Save the change",
     moves_students: bool = False,

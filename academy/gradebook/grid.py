@@ -16,6 +16,7 @@ from django.db.models import BooleanField, QuerySet
 from django.db.models.expressions import RawSQL
 from django.utils.safestring import SafeString, mark_safe
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, SchoolClass
 from academy.classes.names import by_last_name
 from academy.formats.plurals import counted
@@ -330,7 +331,7 @@ def compute_mean(values: Iterable[Decimal | None]) -> Decimal | None:
 @read_once
 def load_class_cells(
     school_class: SchoolClass,
-    user: Any = None,
+    user: User | None = None,
     *,
     column: Column | None = None,
     is_finalising: bool = False,
@@ -341,7 +342,7 @@ def load_class_cells(
     states = CellStates(
         school_class,
         load_logged_cells(school_class, user, column),
-        user_id=user and user.pk,
+        user_id=user.pk if user else None,
         column_id=column.pk if column else None,
         is_finalising=is_finalising,
     )
@@ -356,7 +357,7 @@ def load_class_cells(
 
 @read_once
 def load_logged_cells(
-    school_class: SchoolClass, user: Any = None, column: Column | None = None
+    school_class: SchoolClass, user: User | None = None, column: Column | None = None
 ) -> dict[Place, Cell]:
     """Loads the values of `cell_values.load_cells` from only the events that can count."""
     logs: dict[Place, list[Any]] = {}
@@ -371,7 +372,9 @@ def load_logged_cells(
     }
 
 
-def select_newest_events(school_class: SchoolClass, user: Any = None) -> QuerySet[GradebookEvent]:
+def select_newest_events(
+    school_class: SchoolClass, user: User | None = None
+) -> QuerySet[GradebookEvent]:
     """Selects each cell's newest grade, and its newest decision by hand or the lifting of one."""
     log = GradebookEvent.objects.filter(school_class=school_class).exclude(
         state__in=(GradebookEvent.State.EXTENSION, GradebookEvent.State.ASKED)

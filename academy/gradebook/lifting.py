@@ -28,6 +28,7 @@ from academy.site.refusals import Refused
 from academy.tables.notes import listed
 from academy.web.local_addresses import keep_local
 from academy.web.parameters import to_non_negative_int
+from labs.users import LoggedInRequest
 
 OFFERED_MAX = 500  # fit into an address and a form
 USUAL_REASON = "Your own work counts instead."
@@ -79,7 +80,7 @@ def map_outranked_rules(school_class: SchoolClass) -> dict[GradebookEvent, Polic
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def lift_marks(request: HttpRequest, pk: int) -> HttpResponse:
+def lift_marks(request: LoggedInRequest, pk: int) -> HttpResponse:
     school_class = require_instructor_of_open_class(request, pk)
     back = keep_local(request.GET.get("next", "")) or reverse("gradebook:grid", args=[pk])
     form = ReasonForm(request.POST or None, initial={"reason": USUAL_REASON})

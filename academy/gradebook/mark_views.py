@@ -4,14 +4,14 @@ rules have released them.
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET
 
+from academy.accounts.models import User
 from academy.classes.gates import require_member_or_admin
 from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import explanations, final_grades, grid, total_explanations
@@ -24,6 +24,7 @@ from academy.gradebook.numbers import format_percent, format_points
 from academy.gradebook.total import compute_shares
 from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.policy import Policy
+from labs.users import LoggedInRequest
 
 NOT_MARKED = (Cause.UNMARKED, Cause.UNMARKED_RETRY, Cause.UNMARKED_PAPER, Cause.NO_MARK)
 
@@ -47,7 +48,7 @@ class Mark:
 @login_required
 @require_GET
 @never_cache
-def show_marks(request: HttpRequest, pk: int) -> HttpResponse:
+def show_marks(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Shows the student's grades, their weights and the total of those shown. Staff are sent to the
     table.
     """
@@ -100,7 +101,7 @@ def is_explained_by(final: FinalGrade, explained: total_explanations.TotalExplan
     return (final.percent, final.letter) == (percent, explained.letter)
 
 
-def find_own_enrolment(request: HttpRequest, pk: int) -> Membership | None:
+def find_own_enrolment(request: LoggedInRequest, pk: int) -> Membership | None:
     """That of a student or a former one. Returns None for the staff, and raises Http404 for
     everybody else.
     """
@@ -121,7 +122,7 @@ def select_visible(columns: Sequence[Column], enrolment: Membership) -> list[Col
 
 
 def find_unreleased(
-    school_class: SchoolClass, columns: Sequence[Column], user: Any
+    school_class: SchoolClass, columns: Sequence[Column], user: User
 ) -> dict[int, Policy]:
     """Finds the columns whose grade the student must not see yet, with the rules that say so, in
     two queries.
@@ -172,7 +173,7 @@ def build_mark(
 @login_required
 @require_GET
 @never_cache
-def show_mark(request: HttpRequest, pk: int, column: int) -> HttpResponse:
+def show_mark(request: LoggedInRequest, pk: int, column: int) -> HttpResponse:
     """Explains one of the student's grades. A hidden column has no page."""
     enrolment = find_own_enrolment(request, pk)
     columns = (

@@ -2,10 +2,10 @@
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from academy.classes import sections
 from academy.classes.models import SchoolClass
+from labs.users import User
 
 ALL, MINE, NONE = "all", "mine", "none"
 
@@ -20,7 +20,7 @@ class SectionFilter:
 EVERYBODY = SectionFilter(value=ALL, label="All sections", ids=None)
 
 
-def list_filters(school_class: SchoolClass, user: Any) -> list[SectionFilter]:
+def list_filters(school_class: SchoolClass, user: User) -> list[SectionFilter]:
     """Lists the filters that the user can choose. A class without sections has none."""
     all_sections = sections.in_order(school_class.sections.all())
     if not all_sections:

@@ -22,6 +22,7 @@ from uuid import UUID
 from django.db.models import Exists, F, Func, Min, OuterRef, Q, QuerySet, Subquery, Value
 from django.utils.functional import cached_property
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, SchoolClass, parse_stays
 from academy.classes.names import by_last_name
 from academy.gradebook import results
@@ -37,6 +38,7 @@ from academy.quizzes.schedules import placements, policy
 from academy.quizzes.schedules.disclosures import Submitters
 from academy.quizzes.schedules.placements import Placement
 from academy.quizzes.schedules.policy import Policy
+from labs.ids import ClassId, QuizId
 from labs.queries import compile_once, match_any
 from lessons.access.snapshots import read_once
 
@@ -274,7 +276,7 @@ def read_stay(
     return Stay(min(filter(None, (*arrivals, first_attempt_at, dropped_at))), dropped_at, absences)
 
 
-def load_standing(schedule: QuizSchedule, user: Any) -> Standing:
+def load_standing(schedule: QuizSchedule, user: User) -> Standing:
     """Also of somebody who has left the class, because their attempts stay."""
     where = {"school_class": schedule.school_class, "user": user}
     enrolment = Membership.with_dropped.filter(**where).select_related("user").first()
@@ -340,7 +342,7 @@ def _list_overrides(schedule: QuizSchedule, users: str) -> QuerySet[PolicyOverri
     return overrides.order_by("user", "-pk").distinct("user")
 
 
-def select_attempts(quiz: int, school_class: int, users: str) -> QuerySet[Attempt]:
+def select_attempts(quiz: QuizId, school_class: ClassId, users: str) -> QuerySet[Attempt]:
     attempts = Attempt.objects.filter(match_users(users), quiz=quiz, school_class=school_class)
     return attempts.order_by("number")
 

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from django.db import transaction
 from django.urls import reverse
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, SchoolClass
 from academy.gradebook import bulk, cell_values, grid, paper_marks
 from academy.gradebook.cell_states import RETRIES, Cause
@@ -149,7 +150,7 @@ def group_entries(entries: Iterable[Entry]) -> list[Group]:
 
 @transaction.atomic
 def decide_group(
-    school_class: SchoolClass, digest: str, choice: str, *, actor: Any, is_finalising: bool = False
+    school_class: SchoolClass, digest: str, choice: str, *, actor: User, is_finalising: bool = False
 ) -> int:
     """Returns the number of cells. Raises Refused."""
     groups = list_groups(bulk.lock_class(school_class.pk), is_finalising=is_finalising)
@@ -199,7 +200,7 @@ def choose_outcome(entry: Entry, choice: str) -> dict[str, Any]:
     return {"state": State.LIFTED}
 
 
-def ask_for_exemptions(column: Column, users: Iterable[int], *, actor: Any) -> None:
+def ask_for_exemptions(column: Column, users: Iterable[int], *, actor: User) -> None:
     """Logs the request of an assistant, who cannot exempt. The caller holds the enrolments."""
     cell_values.append_events(
         [

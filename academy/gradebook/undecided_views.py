@@ -2,7 +2,7 @@
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
@@ -11,6 +11,7 @@ from academy.classes.gates import require_instructor_of_open_class
 from academy.formats.plurals import counted
 from academy.gradebook import grade_changes, undecided
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 TITLES = {"zero": "Count the work as 0", "exempt": "Exempt from the work"}
 
@@ -18,7 +19,7 @@ TITLES = {"zero": "Count the work as 0", "exempt": "Exempt from the work"}
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def decide_cells(request: HttpRequest, pk: int) -> HttpResponse:
+def decide_cells(request: LoggedInRequest, pk: int) -> HttpResponse:
     """The page of final grades posts its groups here too, with `finalising`."""
     school_class = require_instructor_of_open_class(request, pk)
     if request.method != "POST":

@@ -38,6 +38,7 @@ from academy.gradebook.models import Column
 from academy.gradebook.numbers import format_percent, format_points
 from academy.quizzes.models import RegradeRun
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 
 def may_change(school_class: SchoolClass, may: Access) -> bool:
@@ -63,7 +64,7 @@ def get_column_or_404(school_class: SchoolClass, column: int, **where: Any) -> C
 @login_required
 @require_GET
 @never_cache
-def show_grid(request: HttpRequest, pk: int) -> HttpResponse:
+def show_grid(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Shows the table. `sort` names the total, a column or the name, with `-` for descending order,
     and `q` searches the students' details. A section's assistants start with their own `section`.
     """
@@ -166,7 +167,7 @@ def list_cells(row: Row, columns: list[Column]) -> list[dict[str, Any]]:
 @login_required
 @require_http_methods(["GET", "POST"])
 @never_cache
-def manage_cell(request: HttpRequest, pk: int, column: int, enrolment: int) -> HttpResponse:
+def manage_cell(request: LoggedInRequest, pk: int, column: int, enrolment: int) -> HttpResponse:
     """Explains a cell, and lets instructors override it, exempt the student or lift a decision."""
     school_class, may = require_staff(request, pk)
     record, membership = (
@@ -235,7 +236,7 @@ def render_cell_page(
 
 
 def respond_to_decision(
-    request: HttpRequest, may: Access, column: Column, enrolment: Membership, text: str
+    request: LoggedInRequest, may: Access, column: Column, enrolment: Membership, text: str
 ) -> HttpResponse:
     """Redirects, or gives htmx the cell's panel again together with the table's new values."""
     school_class = column.school_class

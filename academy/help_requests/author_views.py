@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from academy.help_requests import inbox
 from academy.help_requests.forms import ReplyForm
 from academy.help_requests.staff_views import PAGE_SIZE, submit_reply
+from labs.users import LoggedInRequest
 from lessons.access import rights
 
 
@@ -31,7 +32,7 @@ def list_reports(request: HttpRequest) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def answer_report(request: HttpRequest, request_id: int) -> HttpResponse:
+def answer_report(request: LoggedInRequest, request_id: int) -> HttpResponse:
     rights.require_writer(request)
     reports = inbox.select_reports()
     asked = get_object_or_404(reports, pk=request_id)

@@ -4,6 +4,7 @@ from typing import Any
 from django import forms
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.classes.models import Membership
 from academy.help_requests import remarking, sending
 from academy.help_requests.models import TEXT_MAX, HelpRequest
@@ -68,7 +69,7 @@ class ReplyForm(forms.Form):
             del self.fields["audience"]
 
     @transaction.atomic
-    def send(self, author: Any, revision: str, *, is_closing: bool = False) -> str:
+    def send(self, author: User, revision: str, *, is_closing: bool = False) -> str:
         """Sends the reply with its notice and its mark, and says so. Raises Refused."""
         text = "" if is_closing else self.cleaned_data["text"]
         notice = None if is_closing else self.build_notice()

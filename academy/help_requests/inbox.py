@@ -13,6 +13,7 @@ from academy.help_requests.models import HelpRequest
 from academy.quizzes.models import AttemptItem, QuizSchedule, State
 from academy.quizzes.pages import presentation
 from academy.quizzes.schedules.visibility import find_hidden
+from labs.users import User
 from lessons.item_bank import question_store
 
 URGENT = Q(item__attempt__state=State.IN_PROGRESS, item__attempt__school_class__isnull=False)
@@ -76,7 +77,7 @@ def check_class(school_class: SchoolClass, **signal: Any) -> Check:
     )
 
 
-def build_row(asked: HelpRequest, reader: Any) -> presentation.Row | None:
+def build_row(asked: HelpRequest, reader: User) -> presentation.Row | None:
     """The attached variant. An assistant can be a student elsewhere, so a practice question is
     hidden from them here whenever a lesson would hide it.
     """

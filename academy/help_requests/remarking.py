@@ -1,8 +1,8 @@
 """Changes the mark that a student has asked about, together with the reply."""
 
 from decimal import Decimal
-from typing import Any
 
+from academy.accounts.models import User
 from academy.classes.access import Access
 from academy.gradebook.numbers import format_points
 from academy.help_requests.models import HelpRequest
@@ -48,7 +48,7 @@ def build_field(answer: Graded) -> ExactField:
     )
 
 
-def change_mark(answer: Graded, points: Decimal, actor: Any) -> str:
+def change_mark(answer: Graded, points: Decimal, actor: User) -> str:
     """Says what it did. The same mark is not logged again. Raises Refused."""
     grade = answer.grade
     if grade is None or not grade.points_max or grade.points != points:

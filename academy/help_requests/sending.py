@@ -1,7 +1,6 @@
 """Sends requests and replies. Sending the same text twice, as in a double click, sends it once."""
 
 from datetime import timedelta
-from typing import Any
 
 from django.db import transaction
 from django.utils import timezone
@@ -52,7 +51,7 @@ def send_request(draft: HelpRequest, enrolment: Membership | None) -> None:
 
 @transaction.atomic
 def send_reply(
-    asked: HelpRequest, text: str, *, author: Any, revision: str, notice: Notice | None = None
+    asked: HelpRequest, text: str, *, author: User, revision: str, notice: Notice | None = None
 ) -> None:
     """An empty text closes the request without a reply. Refreshes `asked`. Raises Refused."""
     if asked.school_class_id:

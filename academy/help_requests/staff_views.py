@@ -18,6 +18,7 @@ from academy.help_requests.forms import ReplyForm
 from academy.help_requests.models import HelpRequest
 from academy.quiz_management import scheduling
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 PAGE_SIZE = 50
 
@@ -25,7 +26,7 @@ PAGE_SIZE = 50
 @login_required
 @require_safe
 @never_cache
-def show_inbox(request: HttpRequest, pk: int) -> HttpResponse:
+def show_inbox(request: LoggedInRequest, pk: int) -> HttpResponse:
     school_class, may = require_staff(request, pk)
     filters = section_filter.list_filters(school_class, request.user)
     chosen = request.GET.get("section", inbox.choose_default_section(may))
@@ -48,7 +49,7 @@ def show_inbox(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def answer_request(request: HttpRequest, pk: int, request_id: int) -> HttpResponse:
+def answer_request(request: LoggedInRequest, pk: int, request_id: int) -> HttpResponse:
     school_class, may = require_staff(request, pk)
     requests = inbox.select_requests(school_class)
     asked = get_object_or_404(requests, pk=request_id)
@@ -85,7 +86,7 @@ def pass_on(request: HttpRequest, asked: HelpRequest) -> HttpResponse:
     return redirect("help_requests:inbox", school_class.pk)
 
 
-def submit_reply(request: HttpRequest, form: ReplyForm) -> bool:
+def submit_reply(request: LoggedInRequest, form: ReplyForm) -> bool:
     is_closing = "close" in request.POST
     school_class = form.asked.school_class  # a report to the authors has none
     form.fields["text"].required = not is_closing

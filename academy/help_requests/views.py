@@ -15,12 +15,13 @@ from academy.help_requests import places, sending, status
 from academy.help_requests.forms import RequestForm
 from academy.help_requests.models import HelpRequest
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def show_thread(request: HttpRequest) -> HttpResponse:
+def show_thread(request: LoggedInRequest) -> HttpResponse:
     """Earlier messages stay readable when their place or their class has closed."""
     place = request.GET.get("place", "")
     page: dict[str, Any] = {}
@@ -56,7 +57,7 @@ def build_form(request: HttpRequest, draft: HelpRequest) -> RequestForm:
     return RequestForm(enrolments, request.POST if request.method == "POST" else None)
 
 
-def read_own(request: HttpRequest, requests: QuerySet[HelpRequest]) -> list[HelpRequest]:
+def read_own(request: LoggedInRequest, requests: QuerySet[HelpRequest]) -> list[HelpRequest]:
     """Lists the user's own, and marks their replies as read."""
     own = requests.filter(user=request.user.pk)
     own.filter(is_unread=True).update(is_unread=False)
@@ -66,7 +67,7 @@ def read_own(request: HttpRequest, requests: QuerySet[HelpRequest]) -> list[Help
 @login_required
 @require_safe
 @never_cache
-def list_own(request: HttpRequest, pk: int) -> HttpResponse:
+def list_own(request: LoggedInRequest, pk: int) -> HttpResponse:
     school_class, _ = require_member_or_admin(request, pk)
     requests = read_own(request, HelpRequest.objects.filter(school_class=pk).order_by("-pk"))
     return render(request, "help_requests/own.html", {"class": school_class, "requests": requests})

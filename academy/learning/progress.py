@@ -64,14 +64,14 @@ class Night:
 
 
 @compile_once
-def _list_newest_shifts(user: int) -> QuerySet[Shift]:
+def _list_newest_shifts(user: int | None) -> QuerySet[Shift]:
     written = Shift.objects.filter(OWN, user=user).exclude(post_mortem={})
     newest = written.order_by("slug", "-created_at").distinct("slug")
     return newest.only("slug", "attempt", "verdict")
 
 
 @compile_once
-def _list_passes(user: int, slug: str) -> QuerySet[FirstPass]:
+def _list_passes(user: int | None, slug: str) -> QuerySet[FirstPass]:
     return FirstPass.objects.filter(user=user, slug=slug).defer("brief")
 
 

@@ -56,7 +56,7 @@ def select_reviews(user: int) -> QuerySet[Attempt]:
 
 
 @compile_once
-def _list_running(user: int) -> QuerySet[Attempt]:
+def _list_running(user: int | None) -> QuerySet[Attempt]:
     return select_reviews(user).filter(state=State.IN_PROGRESS)[:1]
 
 
@@ -90,7 +90,7 @@ def find_topics(user: AnyUser, since: datetime) -> set[str]:
 
 
 @compile_once
-def _list_reviewed(user: int, since: datetime) -> QuerySet[AttemptItem, Any]:
+def _list_reviewed(user: int | None, since: datetime) -> QuerySet[AttemptItem, Any]:
     reviews = select_reviews(user).filter(submitted_at__gte=since)
     items = AttemptItem.objects.filter(attempt__in=reviews).order_by()
     return items.values_list("question_version__question__uid", "question_version__concepts")

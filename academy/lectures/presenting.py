@@ -26,7 +26,7 @@ from labs.models import Run
 from labs.places import Kind
 from labs.runs import copies, recordings
 from labs.runs.rights import why_no_sharing
-from labs.users import AnyUser, require_user
+from labs.users import require_user
 from lessons.content.blocks import LabBlock
 from lessons.content.lab_references import values_of
 
@@ -59,7 +59,7 @@ def roles_in(class_id: int, **only: Any) -> dict[int, str]:
 
 
 @transaction.atomic
-def begin(user: AnyUser, school_class: SchoolClass, what: Choice) -> Lecture:
+def begin(user: User, school_class: SchoolClass, what: Choice) -> Lecture:
     """Present a copy of a run, a lab's scenario, a lesson's figure or the incident with this
     slug, in place of what the class was shown. Raises Refused.
     """

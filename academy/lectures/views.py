@@ -44,7 +44,7 @@ def lecture(request: LoggedInRequest, pk: int) -> HttpResponse:
         presenter = found.run.owner if found.run else found.presenter
         page |= {
             "presents": presenter == request.user,
-            "presenter": school_class.name_of(presenter),
+            "presenter": school_class.name_of(presenter) if presenter else "",
         }
         if found.slide:
             page |= describe_slide(request, found)

@@ -78,7 +78,9 @@ def is_vacated(course: Course, student: Person) -> bool:
     assert course.school_class is not None
     identity = enrolment.known(course.platform, student)
     identifiers = enrolment.list_identifiers(course.platform, student)
-    return bool(Vacancies(course.school_class).find(identifiers, identity and identity.user))
+    return bool(
+        Vacancies(course.school_class).find(identifiers, identity.user if identity else None)
+    )
 
 
 @transaction.atomic

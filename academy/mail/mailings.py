@@ -19,7 +19,7 @@ from academy.mail.models import Announcement, Message, Preferences, Recipient
 from academy.quiz_management import releases
 from academy.quizzes.models import Receipt
 from academy.site.refusals import Refused
-from labs.users import AnyUser, require_user
+from labs.users import require_user
 
 Kind, State = Message.Kind, Message.State
 HOUR = timedelta(hours=1)
@@ -119,7 +119,7 @@ def announce_applicants(school_class: SchoolClass, **signal: Any) -> None:
 @transaction.atomic
 def announce(
     school_class: SchoolClass,
-    author: AnyUser,
+    author: User,
     subject: str,
     text: str,
     to: Collection[int] | None = None,

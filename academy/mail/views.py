@@ -137,6 +137,7 @@ def announcements(request: LoggedInRequest, pk: int) -> HttpResponse:
     counts = Counter(mails.values_list("about", "state"))
     problems: dict[str, list[tuple[str, str]]] = {}
     for mail in mails.exclude(answer="").select_related("user").order_by("pk"):
+        assert mail.user
         problems.setdefault(mail.about, []).append((found.name_of(mail.user), mail.answer))
     recipients: dict[int, list[str]] = {}
     for to in Recipient.objects.filter(announcement__in=[int(key) for key in keys]).select_related(

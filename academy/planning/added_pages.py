@@ -8,10 +8,10 @@ Publishing locks the lesson and then the class, and so does everything here.
 from collections.abc import Iterator
 from contextlib import contextmanager
 from itertools import count
-from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.models import SchoolClass
 from academy.planning import editing
@@ -34,7 +34,7 @@ PAGE_TITLE = "New page"
 
 
 @transaction.atomic
-def ensure_lesson(school_class: SchoolClass, author: Any, module: int) -> Lesson:
+def ensure_lesson(school_class: SchoolClass, author: User, module: int) -> Lesson:
     """An instructor who cannot publish a predecessor's lesson gets a new one. Raises Refused."""
     plan = editing.lock_term(school_class).plan
     if plan.own_lesson and rights.may_publish(author, plan.own_lesson):
@@ -53,7 +53,7 @@ def ensure_lesson(school_class: SchoolClass, author: Any, module: int) -> Lesson
 
 
 @transaction.atomic
-def draft_page(school_class: SchoolClass, lesson: Lesson, author: Any, after: str) -> str:
+def draft_page(school_class: SchoolClass, lesson: Lesson, author: User, after: str) -> str:
     """Returns the id of a new page in the author's draft. Raises Refused."""
     lesson, term = revisions.lock_lesson(lesson.pk), editing.lock_term(school_class)
     editing.check_size(len(term.entries) + 1)
@@ -66,7 +66,7 @@ def draft_page(school_class: SchoolClass, lesson: Lesson, author: Any, after: st
     return id
 
 
-def find_unfinished(plan: Plan, lesson: Lesson, author: Any, after: str) -> str | None:
+def find_unfinished(plan: Plan, lesson: Lesson, author: User, after: str) -> str | None:
     """The id of a page that the author has begun at this place, or has left empty anywhere."""
     draft = drafts.find_draft(lesson, author)
     if draft is None:
@@ -78,7 +78,7 @@ def find_unfinished(plan: Plan, lesson: Lesson, author: Any, after: str) -> str 
     return None
 
 
-def append_page(lesson: Lesson, author: Any) -> str:
+def append_page(lesson: Lesson, author: User) -> str:
     """Its id is one that no text of the lesson has had, so it inherits nobody's progress."""
     draft, revision = drafts.find_draft(lesson, author), lesson.standing
     start = draft or revision

@@ -7,8 +7,8 @@ new key alone, and full marks for everybody stay behind.
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 
+from academy.accounts.models import User
 from academy.quizzes.marking import accepted_answers, corrected_keys
 from academy.quizzes.models import QuizSchedule, RegradeDelta, RegradeRun
 from academy.quizzes.models.regrades import IN_FORCE
@@ -111,7 +111,7 @@ def describe_accepted(schedule: QuizSchedule, asked: QuestionVersion, rule: Regr
     return Carried(schedule=schedule, asked=asked, label=label, rules=[rule], doubt=doubt)
 
 
-def take_along(carried: Carried, copy: QuizSchedule, actor: Any) -> None:
+def take_along(carried: Carried, copy: QuizSchedule, actor: User) -> None:
     if not carried.rules:
         copy.left_out.append(carried.asked.question.uid)
         copy.save(update_fields=["left_out"])

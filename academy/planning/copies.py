@@ -13,6 +13,7 @@ from django.db import transaction
 from django.db.models import Model
 from django.dispatch import Signal
 
+from academy.accounts.models import User
 from academy.audit.models import record
 from academy.classes import members
 from academy.classes.models import SchoolClass
@@ -105,7 +106,7 @@ def moves(source: SchoolClass, shift: Shift, *, sections: bool) -> list[Move]:
 @transaction.atomic
 def copy(
     source: SchoolClass,
-    user: Any,
+    user: User,
     *,
     name: str,
     opens_on: date,

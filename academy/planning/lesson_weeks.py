@@ -7,11 +7,12 @@ from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db import transaction
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
 from django.views.decorators.http import require_POST
 
+from academy.accounts.models import User
 from academy.classes import holds, members
 from academy.classes.access import managed_by, may_open_classes
 from academy.classes.models import SchoolClass
@@ -21,6 +22,7 @@ from academy.planning.plan_forms import suggest_start
 from academy.planning.terms import TermWeek, date_weeks, load_term
 from academy.site.refusals import Refused
 from labs import clock
+from labs.users import LoggedInRequest
 from lessons.content import course_files
 from lessons.models import Audience, Lesson
 
@@ -31,7 +33,7 @@ class WeekForm(forms.Form):
     at_once = forms.BooleanField(required=False)
 
 
-def build_offer(user: Any, lesson: Lesson) -> dict[str, Any]:
+def build_offer(user: User, lesson: Lesson) -> dict[str, Any]:
     """Lists the user's classes that have the lesson, and the weeks of those that could have it."""
     is_own = lesson.published_id and not course_files.is_built_in(lesson.number)
     if not (is_own and may_open_classes(user)):
@@ -66,7 +68,7 @@ def list_weeks(school_class: SchoolClass) -> list[TermWeek]:
 
 @login_required
 @require_POST
-def add_lesson(request: HttpRequest) -> HttpResponse:
+def add_lesson(request: LoggedInRequest) -> HttpResponse:
     form = WeekForm(request.POST)
     if not form.is_valid():
         raise Http404

@@ -25,6 +25,7 @@ from django.db.models import (
 )
 from django.db.models.functions import Coalesce
 
+from academy.accounts.models import User
 from academy.classes.access import STAFF, is_somebody
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.planning.models import Item, ItemDates, Week
@@ -50,7 +51,7 @@ def select_lessons(school_class_id: int | None) -> QuerySet[Lesson]:
     return lessons.exclude(published=None).select_related("published").defer("published__source")
 
 
-def count_other_planners(lesson: Lesson, user: Any) -> int:
+def count_other_planners(lesson: Lesson, user: User) -> int:
     """The open classes that plan it, apart from the user's own."""
     taught = Membership.objects.agreed().filter(user=user, role=Role.INSTRUCTOR)
     others = SchoolClass.objects.filter(archived_at=None, is_sample=False)
@@ -74,7 +75,7 @@ def list_withdrawn(school_class: SchoolClass) -> list[Lesson]:
     ]
 
 
-def list_openings(user: Any) -> dict[str, Opening]:
+def list_openings(user: User) -> dict[str, Opening]:
     """An archived class counts, so that its students keep what they read."""
     if not is_somebody(user):
         return {}

@@ -7,10 +7,10 @@ page with new content joins the plans that had all of the lesson.
 
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import Any
 
 from auditlog.context import disable_auditlog
 
+from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.access import name_classes
 from academy.classes.models import Membership
@@ -21,7 +21,7 @@ from lessons.content.page_changes import Comparison, CoursePage, PageChange
 from lessons.models import Lesson
 
 
-def list_uses(number: str, asker: Any) -> Iterator[tuple[str, str]]:
+def list_uses(number: str, asker: User) -> Iterator[tuple[str, str]]:
     classes = name_classes(asker)
     items = select_items().filter(number=number, plan__school_class__in=classes)
     for name, school_class in items.values_list("name", "plan__school_class"):

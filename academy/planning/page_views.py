@@ -21,6 +21,7 @@ from academy.gradebook import grade_changes
 from academy.planning import added_pages, skipping
 from academy.planning.terms import Term, has_weekly_work, load_term
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 from lessons.access import readers, rights
 from lessons.content.page_changes import CoursePage
 from lessons.course.outlines import load_open_shape
@@ -40,7 +41,9 @@ class Target:
         return term if term and has_weekly_work(term) else None
 
 
-def act_on_page(view: Callable[[HttpRequest, Target], HttpResponse]) -> Callable[..., HttpResponse]:
+def act_on_page(
+    view: Callable[[LoggedInRequest, Target], HttpResponse],
+) -> Callable[..., HttpResponse]:
     """Admits only the class's instructors, and shows a refusal on the page."""
 
     @login_required
@@ -103,7 +106,7 @@ def include_page(request: HttpRequest, target: Target) -> HttpResponse:
 
 
 @act_on_page
-def add_page(request: HttpRequest, target: Target) -> HttpResponse:
+def add_page(request: LoggedInRequest, target: Target) -> HttpResponse:
     rights.require_publisher(request)
     school_class = target.school_class
     if target.load_followed_term() is None:

@@ -36,6 +36,7 @@ from academy.site.refusals import Refused
 from academy.web.local_addresses import keep_local
 from academy.web.parameters import to_non_negative_int
 from labs import clock
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.content.course_files import is_built_in
 from lessons.models import Lesson
@@ -191,7 +192,7 @@ def add(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def item(request: HttpRequest, pk: int) -> HttpResponse:
+def item(request: LoggedInRequest, pk: int) -> HttpResponse:
     """The entry `?key=`, or its dates for the section `?section=`."""
     found = require_instructor_of_open_class(request, pk)
     term = load_term(found)

@@ -2,11 +2,13 @@
 
 from typing import Any, NamedTuple
 
+from academy.accounts.models import User
 from academy.classes.access import STAFF
 from academy.classes.models import Membership, SchoolClass
 from academy.planning.catalogue import find_material, load_course
 from academy.planning.openings import select_items
 from labs.engine.faults import words
+from labs.users import AnyUser
 from lessons.authoring import drafts
 from lessons.content.pages import Page
 from lessons.content.text import parse
@@ -28,7 +30,7 @@ class AddedPages(NamedTuple):
     drafted: list[tuple[str, str]]  # the readers of each, and the title of the page before it
 
 
-def describe_reach(author: Any, lesson: Lesson, page: Page | None = None) -> str:
+def describe_reach(author: AnyUser, lesson: Lesson, page: Page | None = None) -> str:
     if lesson.published_id is None:
         return ""
     if not lesson.is_limited:
@@ -39,7 +41,7 @@ def describe_reach(author: Any, lesson: Lesson, page: Page | None = None) -> str
     return f"Your changes reach only {name_readers(classes, list_taught_ids(author))}."
 
 
-def list_added_pages(author: Any, lesson: Lesson) -> AddedPages:
+def list_added_pages(author: User, lesson: Lesson) -> AddedPages:
     taught, items, pages = list_taught_ids(author), list_items(lesson), AddedPages([], [])
     if lesson.published_id:
         shape = load_shape(lesson)
@@ -71,8 +73,8 @@ def find_classes(items: list[Any], lesson: Lesson, page: Page | None) -> list[Sc
     return list(dict.fromkeys(item.plan.school_class for item in items))
 
 
-def list_taught_ids(author: Any) -> set[int]:
-    staff = Membership.objects.agreed().filter(user=author, role__in=STAFF)
+def list_taught_ids(author: AnyUser) -> set[int]:
+    staff = Membership.objects.agreed().filter(user=author.pk, role__in=STAFF)
     return set(staff.values_list("school_class", flat=True))
 
 

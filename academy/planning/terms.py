@@ -32,6 +32,7 @@ from academy.quizzes.models import PolicyOverride, QuizSchedule
 from academy.quizzes.schedules import placements, policy
 from labs.queries import compile_once
 from labs.studio.shop import list_chapters
+from labs.users import AnyUser
 from lessons.access import readers, shared_rows
 from lessons.content.quiz_display import Display
 from lessons.content.route_lines import Line
@@ -264,13 +265,13 @@ def _list_enrolments(user: int) -> QuerySet[Membership]:
     )
 
 
-def list_enrolments(user: Any) -> list[Membership]:
+def list_enrolments(user: AnyUser) -> list[Membership]:
     """In open classes and in any role, each with its class and that class's plan."""
     return list(_list_enrolments(user.pk)) if is_somebody(user) else []
 
 
 def list_terms(
-    user: Any, course: Course | None = None, enrolments: Sequence[Membership] | None = None
+    user: AnyUser, course: Course | None = None, enrolments: Sequence[Membership] | None = None
 ) -> list[Term]:
     """The plans of the open classes in which the user is a student, with the user's dates."""
     enrolments = [
@@ -282,7 +283,7 @@ def list_terms(
         return []
     course = outline_lessons(readers.list_readable(user)) if course is None else course
     return [
-        personalise(load_shared_term(one.school_class.plan, course), [one])[user.pk]
+        personalise(load_shared_term(one.school_class.plan, course), [one])[one.user_id]
         for one in enrolments
     ]
 

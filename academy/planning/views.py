@@ -21,11 +21,12 @@ from academy.quiz_management.views import schedule_of
 from academy.quizzes.regrades import originals
 from academy.quizzes.schedules import policy, released_keys
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 
 @login_required
 @require_http_methods(["GET", "POST"])
-def copy(request: HttpRequest, pk: int) -> HttpResponse:
+def copy(request: LoggedInRequest, pk: int) -> HttpResponse:
     """First the preview of the dates, then the copy."""
     found = require_instructor(request, pk)
     form = CopyForm(found, request.POST or None)
@@ -69,7 +70,7 @@ def read_choices(request: HttpRequest) -> dict[str, bool]:
     return {id: id in request.POST.getlist("take") for id in request.POST.getlist("listed")}
 
 
-def describe_corrections(request: HttpRequest, source: SchoolClass) -> list[dict[str, Any]]:
+def describe_corrections(request: LoggedInRequest, source: SchoolClass) -> list[dict[str, Any]]:
     return [
         {
             "carried": carried,
@@ -81,7 +82,7 @@ def describe_corrections(request: HttpRequest, source: SchoolClass) -> list[dict
     ]
 
 
-def correct_originals(request: HttpRequest, source: SchoolClass) -> None:
+def correct_originals(request: LoggedInRequest, source: SchoolClass) -> None:
     if ids := request.POST.getlist("original"):
         keys = (carried.key for carried in copies.list_corrections(source) if carried.id in ids)
         for key in dict.fromkeys(filter(None, keys)):

@@ -21,6 +21,7 @@ from academy.accounts.views import clear_browser
 from academy.privacy import erasure, forms
 from academy.privacy import export as file_of
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 PIECE_BYTES = 64 * 1024
 
@@ -28,17 +29,17 @@ PIECE_BYTES = 64 * 1024
 @login_required
 @require_safe
 @never_cache
-def data(request: HttpRequest) -> HttpResponse:
+def data(request: LoggedInRequest) -> HttpResponse:
     return render(request, "privacy/data.html", {"plan": erasure.plan(person(request))})
 
 
-def person(request: HttpRequest) -> Any:
+def person(request: LoggedInRequest) -> Any:
     return request.user  # logged in
 
 
 @login_required
 @require_POST
-def export(request: HttpRequest) -> HttpResponseBase:
+def export(request: LoggedInRequest) -> HttpResponseBase:
     """By POST, so that no link elsewhere makes the site work, and so that it is counted."""
     refusal = consume_or_429(request, action="export_data", user=request.user)
     if refusal:
@@ -71,7 +72,7 @@ async def slowly(file: IO[bytes]) -> AsyncIterator[bytes]:
 @login_required
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def delete(request: HttpRequest) -> HttpResponse:
+def delete(request: LoggedInRequest) -> HttpResponse:
     """A look says what goes and what stays; only the button, with the password or the name, does
     it.
     """

@@ -16,6 +16,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from academy.accounts.models import User
 from academy.classes.access import Access
 from academy.classes.gates import require_staff, require_staff_of_open_class
 from academy.classes.models import Membership, SchoolClass
@@ -37,6 +38,7 @@ from academy.quizzes.attempts import endings
 from academy.quizzes.marking import interventions, late_answers, marks, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 from lessons.item_bank import question_store
 
 PER_PAGE = 50
@@ -94,7 +96,7 @@ def attempts(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @login_required
 @require_safe
 @never_cache
-def attempt(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
+def attempt(request: LoggedInRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
     """One, with everything that is known of it."""
     found, _ = require_staff(request, pk)
     held = attempt_of(found, schedule, attempt)
@@ -104,7 +106,7 @@ def attempt(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) ->
 
 
 def attempt_page(
-    request: HttpRequest,
+    request: LoggedInRequest,
     schedule: int,
     held: Attempt,
     *,
@@ -145,7 +147,7 @@ def attempt_page(
 
 
 def list_actions(
-    request: HttpRequest,
+    request: LoggedInRequest,
     standing: Standing,
     may: Access,
     target: Attempt,
@@ -171,7 +173,7 @@ def mark_form(item: AttemptItem, data: Any = None) -> MarkForm:
 @login_required
 @require_POST
 def mark(
-    request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID, slot: int
+    request: LoggedInRequest, pk: int, schedule: int, attempt: uuid.UUID, slot: int
 ) -> HttpResponse:
     """One question by hand: `do` is mark, excuse or clear."""
     found, may = require_staff_of_open_class(request, pk)
@@ -203,7 +205,7 @@ def mark(
     return attempt_page(request, schedule, held, typed={slot: form})
 
 
-def decide(do: str, item: AttemptItem, form: MarkForm, actor: Any) -> None:
+def decide(do: str, item: AttemptItem, form: MarkForm, actor: User) -> None:
     reason = form.cleaned_data["reason"]
     if do == "excuse":
         interventions.excuse(item, actor=actor, reason=reason)
@@ -218,7 +220,7 @@ def decide(do: str, item: AttemptItem, form: MarkForm, actor: Any) -> None:
 @login_required
 @require_POST
 def act(
-    request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID, key: str = ""
+    request: LoggedInRequest, pk: int, schedule: int, attempt: uuid.UUID, key: str = ""
 ) -> HttpResponse:
     """Carries out the action that the address names, or else the field `do`."""
     kind = next((kind for kind in ROUTES if kind.key == (key or request.POST.get("do"))), None)
@@ -237,7 +239,7 @@ def act(
 
 @login_required
 @require_POST
-def again(request: HttpRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
+def again(request: LoggedInRequest, pk: int, schedule: int, attempt: uuid.UUID) -> HttpResponse:
     """Let a worker try again what it could not mark."""
     found, _ = require_staff_of_open_class(request, pk)
     held = attempt_of(found, schedule, attempt)

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.urls import reverse
 
+from academy.accounts.models import User
 from academy.audit.models import Entry, record
 from academy.classes import names
 from academy.classes.models import Membership, Role
@@ -132,7 +133,7 @@ def compute_percentages(
 
 
 @transaction.atomic
-def set_curve(schedule: QuizSchedule, curve: Curve, *, actor: Any, reason: str) -> None:
+def set_curve(schedule: QuizSchedule, curve: Curve, *, actor: User, reason: str) -> None:
     """Replaces any earlier curve, so a form that is sent twice counts once. Raises Refused."""
     if not (reason := reason.strip()):
         raise Refused("Give a reason. It is kept with the grades, and students can read it.")

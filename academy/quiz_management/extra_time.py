@@ -8,6 +8,7 @@ from django import forms
 from django.db import transaction
 from django.db.models.functions import Greatest, Now
 
+from academy.accounts.models import User
 from academy.audit.models import Entry, record
 from academy.formats.plurals import counted
 from academy.gradebook import cell_values
@@ -40,7 +41,7 @@ def give(
     *,
     minutes: int,
     reason: str,
-    actor: Any,
+    actor: User,
     seen: datetime | None = None,
 ) -> None:
     """The minutes count from the deadline, or from now if that has just passed. Raises Refused."""
@@ -60,7 +61,7 @@ def give(
 
 
 def extend(
-    held: QuizSchedule, running: Attempt, time: timedelta, *, reason: str, actor: Any
+    held: QuizSchedule, running: Attempt, time: timedelta, *, reason: str, actor: User
 ) -> None:
     """The caller holds the schedule and the attempt, which has a deadline. Raises Refused."""
     deadline = policy.of_attempt(running).deadline(running.started_at)
@@ -78,7 +79,7 @@ def extend(
 
 @transaction.atomic
 def give_all(
-    schedule: QuizSchedule, *, minutes: int, reason: str, actor: Any, seen_at: datetime
+    schedule: QuizSchedule, *, minutes: int, reason: str, actor: User, seen_at: datetime
 ) -> int:
     """Extends every attempt in progress, in a fixed number of statements, and returns how many. The
     class's rules stay, because a later sitting was not disturbed. Raises Refused.

@@ -11,6 +11,7 @@ from typing import Any, cast
 from django import forms
 from django.db.models import Max
 
+from academy.accounts.models import User
 from academy.classes import time_zones
 from academy.classes.forms import WALL_FORMAT, WallField
 from academy.classes.holds import select_withheld
@@ -120,7 +121,7 @@ class SittingForm(OnTheClassClock):
         return {"mode": data["mode"], "networks": data["networks"]} if data.get("mode") else {}
 
 
-class ScheduleForm(SittingForm, forms.ModelForm):  # type: ignore[misc]
+class ScheduleForm(SittingForm, forms.ModelForm):
     closes_now = False  # whether what was typed closes a quiz that is open
     quiz = forms.ChoiceField(
         label="Quiz",
@@ -197,7 +198,8 @@ class ScheduleForm(SittingForm, forms.ModelForm):  # type: ignore[misc]
         **kwargs: Any,
     ) -> None:
         kwargs["initial"] = initial_of(schedule, column) | {"quiz": quiz}
-        super().__init__(*args, instance=copy(schedule), **kwargs)  # validation changes it
+        kwargs["instance"] = copy(schedule) or QuizSchedule()  # validation changes it
+        super().__init__(*args, **kwargs)
         self.begin(school_class, schedule)
         self.is_homework = schedule.is_homework if schedule else is_homework
         self.quizzes = {} if schedule else {str(one.pk): one for one in free_quizzes(school_class)}
@@ -398,7 +400,7 @@ def list_free_tasks(school_class: SchoolClass) -> dict[str, list[tuple[str, str]
     }
 
 
-def list_lessons_with_untitled(author: Any) -> list[Lesson]:
+def list_lessons_with_untitled(author: User) -> list[Lesson]:
     """Those that the author published last, and whose questions cannot be set without a title."""
     untitled = Quiz.objects.filter(~Quiz.LISTED, is_asked=True).values("lesson")
     edited = Lesson.objects.filter(revisions__author=author, withdrawn=None)

@@ -29,6 +29,7 @@ from academy.quizzes.marking import displaced_answers, late_answers
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 USUAL_REASON = "Answers that arrived after the deadline were accepted."
 OUTAGE_REASON = "The site was down during your attempt."
@@ -114,7 +115,7 @@ def list_displaced(schedule: QuizSchedule) -> list[tuple[Membership, list[int]]]
 @login_required
 @require_POST
 @never_cache
-def accept(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def accept(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     """Accepts the ticked attempts, each in its own transaction, so the instructor can stop at any
     point. The last step declines the others.
     """
@@ -152,7 +153,7 @@ def accept(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @login_required
 @require_POST
 @never_cache
-def give_back(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def give_back(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     """In steps, like `accept`. An attempt that cannot get its time keeps no other from it."""
     held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     form, step = GiveBackForm(request.POST), StepForm(request.POST)
@@ -189,7 +190,7 @@ def give_back(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 
 
 def take_step(
-    request: HttpRequest,
+    request: LoggedInRequest,
     attempts: Sequence[Attempt],
     decide: Callable[[Attempt], Attempt | None],
     done: int,

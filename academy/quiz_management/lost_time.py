@@ -10,12 +10,12 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef, QuerySet
 from django.db.models.functions import Coalesce
 
+from academy.accounts.models import User
 from academy.quiz_management import extra_time, scheduling
 from academy.quizzes.attempts import endings
 from academy.quizzes.marking import interventions, late_answers, reopening
@@ -118,7 +118,7 @@ def give_back(
     *,
     seen_at: datetime,
     to_return: timedelta,
-    actor: Any,
+    actor: User,
     reason: str,
 ) -> Attempt | None:
     """The attempt that has the time now, or None if nothing is owed any more. One that had ended
@@ -145,7 +145,7 @@ def give_back(
 
 
 def reopen(
-    schedule: QuizSchedule, ended: Attempt, time: timedelta, *, actor: Any, reason: str
+    schedule: QuizSchedule, ended: Attempt, time: timedelta, *, actor: User, reason: str
 ) -> Attempt:
     """Its late answers become drafts, since the student could now type them again anyway."""
     found = late_answers.find(schedule, policy.now(), only=ended)

@@ -13,6 +13,7 @@ from typing import Any
 from django import forms
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.classes import members
 from academy.classes.access import access
 from academy.classes.models import Membership
@@ -183,7 +184,7 @@ class MarkSheet(forms.Form):
             event for event in shown if event.state == State.OVERRIDE and event.user_id in self.rows
         ]
 
-    def lift_overrides(self, actor: Any) -> None:
+    def lift_overrides(self, actor: User) -> None:
         scores, reason = paper_marks.load_scores(self.schedule), "The paper’s total counts instead."
         users = {student.user_id: student.user for student in self.students}
         for event in self.list_overrides():
@@ -215,7 +216,7 @@ class MarkSheet(forms.Form):
         asks = "Asked" if is_saved else "Saving asks"
         return f"{asks} an instructor to exempt {names}. Until then, the grade is undecided."
 
-    def save_exemptions(self, actor: Any) -> None:
+    def save_exemptions(self, actor: User) -> None:
         """The caller holds the enrolments. Raises Refused."""
         cells = [(student.user_id, self.schedule.column, None) for student in self.list_exempted()]
         bulk.override_cells(
@@ -236,7 +237,7 @@ class MarkSheet(forms.Form):
         return changes
 
     @transaction.atomic
-    def save(self, actor: Any) -> int:
+    def save(self, actor: User) -> int:
         """Returns the number of marks that changed. Raises Refused."""
         members.lock_open(self.schedule.school_class_id)
         schedule = scheduling.lock(self.schedule)

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
@@ -24,6 +24,7 @@ from academy.quizzes.models import AttemptItem, GradeEvent, Mode, QuizSchedule
 from academy.quizzes.pages import presentation
 from academy.site.refusals import Refused
 from academy.tables import TableRefused
+from labs.users import LoggedInRequest
 from lessons.questions import registry
 
 ANONYMOUS = "marks_without_names"  # in the session
@@ -32,7 +33,7 @@ ANONYMOUS = "marks_without_names"  # in the session
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def questions(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def questions(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     """What is left to mark, and the way to each question's regrade. A post hides or shows names."""
     found, may = require_staff(request, pk)
     held = schedule_of(found, schedule)
@@ -55,7 +56,7 @@ def questions(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
     return render(request, "assessments/marking.html", page)
 
 
-def enter_marks(request: HttpRequest, schedule: QuizSchedule, may: Access) -> HttpResponse:
+def enter_marks(request: LoggedInRequest, schedule: QuizSchedule, may: Access) -> HttpResponse:
     """A table is never saved unseen, whichever button sent it."""
     form = MarkSheet(schedule, request.POST if request.method == "POST" else None)
     upload, pasted = request.FILES.get("file"), request.POST.get("pasted", "")
@@ -100,7 +101,7 @@ def progress_of(schedule: QuizSchedule, uid: str) -> tuple[Progress, list[Answer
 @login_required
 @require_safe
 @never_cache
-def begin(request: HttpRequest, pk: int, schedule: int, uid: str) -> HttpResponse:
+def begin(request: LoggedInRequest, pk: int, schedule: int, uid: str) -> HttpResponse:
     """Leads to the first answer without a mark, or else to the first answer."""
     _, answers = progress_of(schedule_of(require_staff(request, pk)[0], schedule), uid)
     if not answers:
@@ -113,7 +114,7 @@ def begin(request: HttpRequest, pk: int, schedule: int, uid: str) -> HttpRespons
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def answer(request: HttpRequest, pk: int, schedule: int, uid: str, item: int) -> HttpResponse:
+def answer(request: LoggedInRequest, pk: int, schedule: int, uid: str, item: int) -> HttpResponse:
     """One answer beside its rubric. Saving leads to the next one that has no mark."""
     require = require_staff_of_open_class if request.method == "POST" else require_staff
     found, _ = require(request, pk)

@@ -14,6 +14,7 @@ from academy.quiz_management.notices import NoticeForm, WordingForm
 from academy.quiz_management.views import schedule_of
 from academy.quizzes.models import QuizSchedule
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 
@@ -21,7 +22,7 @@ from lessons.models import QuestionVersion
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def list_notices(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def list_notices(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     """The sent notices, and the form for another notice."""
     held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     versions = marking.published_versions(held)
@@ -46,7 +47,7 @@ def list_notices(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def correct_wording(request: HttpRequest, pk: int, schedule: int, uid: str) -> HttpResponse:
+def correct_wording(request: LoggedInRequest, pk: int, schedule: int, uid: str) -> HttpResponse:
     held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     version = marking.published_versions(held).get(uid)
     if version is None:
@@ -76,7 +77,7 @@ def withdraw(request: HttpRequest, pk: int, schedule: int, notice: int) -> HttpR
     return redirect("quiz_management:notices", pk, schedule)
 
 
-def send(request: HttpRequest, schedule: QuizSchedule, form: NoticeForm | WordingForm) -> bool:
+def send(request: LoggedInRequest, schedule: QuizSchedule, form: NoticeForm | WordingForm) -> bool:
     try:
         notices.send(schedule, form.notice(), author=request.user)
     except Refused as refused:

@@ -5,6 +5,7 @@ from typing import Any
 from django import forms
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.quiz_management import scheduling
 from academy.quizzes.models import AttemptItem, Notice, QuizSchedule, State
 from academy.quizzes.schedules import policy
@@ -55,7 +56,7 @@ def render(source: str) -> str:
 
 
 @transaction.atomic
-def send(schedule: QuizSchedule, notice: Notice, *, author: Any) -> Notice:
+def send(schedule: QuizSchedule, notice: Notice, *, author: User) -> Notice:
     """`notice` is not saved yet. Sending the same one twice in a row sends it once, as after a
     double click. Raises Refused.
     """

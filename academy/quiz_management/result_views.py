@@ -7,7 +7,7 @@ from functools import partial
 from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
@@ -21,6 +21,7 @@ from academy.quiz_management.views import schedule_of
 from academy.quizzes.models import RegradeRun
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 
 class CurveForm(forms.Form):
@@ -51,20 +52,20 @@ class DecisionForm(forms.Form):
 @login_required
 @require_safe
 @never_cache
-def show_results(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def show_results(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     return render_results(request, pk, schedule)
 
 
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def change_curve(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def change_curve(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     """The query string holds the curve to preview, or `remove`. A POST to it applies that."""
     require_instructor_of_open_class(request, pk)
     return render_results(request, pk, schedule)
 
 
-def render_results(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def render_results(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     school_class, may = require_staff(request, pk)
     assessment = schedule_of(school_class, schedule)
     present = read_curve(assessment)

@@ -14,6 +14,7 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.gradebook import categories, cell_values, paper_marks
 from academy.gradebook.models import Column
@@ -117,9 +118,9 @@ def remove(schedule: QuizSchedule) -> None:
 @transaction.atomic
 def override(
     schedule: QuizSchedule,
-    user: Any,
+    user: User,
     *,
-    actor: Any,
+    actor: User,
     reason: str,
     exact: bool = False,
     **different: Any,

@@ -18,6 +18,7 @@ from academy.quiz_management.forms import ScheduleForm, list_lessons_with_untitl
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.schedules import policy, rule_warnings
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 
 def schedule_of(school_class: SchoolClass, pk: int) -> QuizSchedule:
@@ -58,7 +59,7 @@ def open_assessment(request: HttpRequest, pk: int, schedule: int) -> HttpRespons
 
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def set_quiz(request: HttpRequest, pk: int) -> HttpResponse:
+def set_quiz(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Homework, or with `?kind=exam` a lesson's quiz as an exam."""
     found = require_instructor_of_open_class(request, pk)
     is_homework, chosen = request.GET.get("kind") != "exam", request.GET.get("quiz", "")
@@ -94,7 +95,7 @@ def set_quiz(request: HttpRequest, pk: int) -> HttpResponse:
 
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
-def change(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def change(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     """Its rules. They hold for attempts in progress and for those handed in as well."""
     found = require_instructor_of_open_class(request, pk)
     held = schedule_of(found, schedule)
@@ -136,7 +137,10 @@ def reached(before: int, after: int) -> str:
 
 
 def rules_page(
-    request: HttpRequest, found: SchoolClass, form: ScheduleForm, held: QuizSchedule | None = None
+    request: LoggedInRequest,
+    found: SchoolClass,
+    form: ScheduleForm,
+    held: QuizSchedule | None = None,
 ) -> HttpResponse:
     page: dict[str, Any] = {
         "class": found,

@@ -126,6 +126,7 @@ def read_pages(student: Student, user: User, weeks: Sequence[TermWeek]) -> None:
 
 
 def mark_essay(attempt: Attempt, essay: Mapping[str, Any], instructor: User | None) -> None:
+    assert instructor
     item = attempt.items.get(question_version__question__type="essay")
     scores = {criterion: Decimal(points) for criterion, points in essay["scores"].items()}
     question = question_store.load_question(item.question_version)

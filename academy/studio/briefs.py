@@ -97,7 +97,7 @@ def why_limited(user: AnyUser, slug: str) -> str:
 
 
 @compile_once
-def _list_running(user: int, slug: str) -> QuerySet[AttemptItem, Any]:
+def _list_running(user: int | None, slug: str) -> QuerySet[AttemptItem, Any]:
     running = AttemptItem.objects.alias(brief=KT("dealt__studio_brief")).filter(
         attempt__user=user,
         attempt__state=State.IN_PROGRESS,

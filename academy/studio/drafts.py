@@ -19,6 +19,7 @@ from academy.studio.models import NAME_MAX, Design
 from academy.studio.workspaces import Workspace
 from labs.catalog.studio.design import plain
 from labs.studio import library
+from labs.users import require_user
 
 DESIGNS_MAX = 200  # of one user, besides the chapters of their shop
 
@@ -49,7 +50,9 @@ def save(
         brief = workspace.task.brief  # a chapter's start is a whole design, so it is an answer
         blank = not brief.chapter and drawing == plain(library.starter(brief))
         sent = identify(fields or {}, None if blank else drawing, revision)
-        return lifecycle.save(item.attempt_id, workspace.user, item.slot, sent).draft_rev
+        return lifecycle.save(
+            item.attempt_id, require_user(workspace.user), item.slot, sent
+        ).draft_rev
     row = Design.objects.filter(pk=workspace.design.pk)
     outdated = row.filter(revision=revision).exclude(drawing=drawing)
     if outdated.update(drawing=drawing, revision=revision + 1, saved_at=timezone.now()):

@@ -76,10 +76,7 @@ def print_papers():
 def read_grades():
     """The check computes each grade again, so it needs the due time that an attempt was given."""
     assert consistency.check_class(SchoolClass.objects.earliest("pk")).differences == []
-    rows = {
-        row["username"]: [row[name] for name in GRADE_COLUMNS]
-        for row in table(f"{CLASS}gradebook/grades.csv")
-    }
+    rows = {row["username"]: [row[name] for name in GRADE_COLUMNS] for row in read_grade_table()}
     groups = get("ines", f"{CLASS}gradebook/undecided/").context["groups"]
     return {"rows": rows, "undecided": [[group.cause, group.summary] for group in groups]}
 

@@ -22,6 +22,7 @@ from django.test import Client
 from academy.accounts.models import User
 from academy.classes.models import SchoolClass
 from academy.gradebook import cell_values, consistency
+from academy.gradebook.numbers import format_points
 from academy.lti.models import Course, Identity, LineItem, Platform
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
@@ -57,6 +58,17 @@ def page(name, address):
 
 def table(address):
     return list(csv.DictReader(io.StringIO(get("ines", address).content.decode("utf-8-sig"))))
+
+
+def read_grade_table():
+    """The export, with the totals that it leaves out while a cell could still change them."""
+    lines = table(f"{CLASS}gradebook/grades.csv")
+    rows = get("ines", f"{CLASS}gradebook/").context["rows"]
+    for line, row in zip(lines, rows, strict=True):
+        if row.unsettled:
+            assert line["total %"] == ""
+            line["total %"] = "" if row.total is None else format_points(row.total * 100)
+    return lines
 
 
 def words(element):
@@ -171,7 +183,7 @@ def gradebook():
     get("ines", f"{CLASS}gradebook/")
     get("alice", f"{CLASS}marks/")
     differences = consistency.check_class(SchoolClass.objects.get()).differences
-    return {"table": table(f"{CLASS}gradebook/grades.csv"), "differences": differences}
+    return {"table": read_grade_table(), "differences": differences}
 
 
 def sections():

@@ -7,6 +7,7 @@ from django import template
 from academy.class_progress.page_results import PageResults, load_results
 from academy.learning.staff_menu import build_menu
 from academy.quizzes.inline.questions import PageQuestion, list_pools
+from labs.users import require_user
 from lessons.content.blocks import GuideBlock, QuizBlock
 from lessons.content.layout import Part
 from lessons.content.page_changes import CoursePage
@@ -23,7 +24,7 @@ def load_page_results(context: Any) -> PageResults | None:
     if not (menu and menu.school_class and menu.page):
         return None
     page = CoursePage(menu.lesson.number, menu.page)
-    return load_results(menu.school_class, menu.term, page, menu.user)
+    return load_results(menu.school_class, menu.term, page, require_user(menu.user))
 
 
 @register.inclusion_tag(ANSWERS)

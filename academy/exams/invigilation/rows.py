@@ -16,6 +16,7 @@ from academy.grants.rights import may_grant
 from academy.quizzes.models import Mode
 from academy.quizzes.models.attempts import EndReason
 from academy.quizzes.schedules import placements
+from labs.users import User
 
 LATE = timedelta(minutes=5)  # after the opening; from then on, an empty seat needs the staff
 AT_THE_DOOR = timedelta(minutes=10)  # for which a refusal does
@@ -55,7 +56,7 @@ class Row:
         return self.need is None, rank, self.name.casefold()
 
 
-def build_row(seat: Seat, may: Access) -> Row:
+def build_row(seat: Seat, may: Access, actor: User) -> Row:
     member, needs = seat.enrolment, list(list_needs(seat))
     group, state = describe_state(seat)
     action = student_actions.ACTIONS.get(needs[0].action) if needs else None
@@ -72,7 +73,7 @@ def build_row(seat: Seat, may: Access) -> Row:
         state=texts[0],
         notes=" · ".join(text[0].lower() + text[1:] for text in texts[1:]),
         need=needs[0] if needs else None,
-        has_button=action is not None and action(seat, may, None).is_offered,
+        has_button=action is not None and action(seat, may, actor).is_offered,
         grant_url=locate_grant(seat, may) if needs and needs[0].action == GRANT else "",
         answered=seat.answered,
         size=seat.size,

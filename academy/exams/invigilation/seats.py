@@ -31,6 +31,7 @@ from academy.quizzes.models import (
 )
 from academy.quizzes.rooms import codes, entry
 from academy.quizzes.schedules import placements
+from labs.ids import ClassId, QuizId
 from labs.queries import compile_once
 
 Kind = RoomEvent.Kind
@@ -164,7 +165,7 @@ def add_progress(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
 
 
 @compile_once
-def _count_answers(quiz: int, school_class: int, users: str) -> QuerySet[Any]:
+def _count_answers(quiz: QuizId, school_class: ClassId, users: str) -> QuerySet[Any]:
     is_answered = Q(draft__isnull=False) | Q(Exists(AttemptRun.objects.filter(item=OuterRef("pk"))))
     items = AttemptItem.objects.filter(attempt__in=select_attempts(quiz, school_class, users))
     return items.values_list("attempt").annotate(
@@ -202,7 +203,7 @@ def add_requests(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
 
 
 @compile_once
-def _list_requests(quiz: int, school_class: int, users: str) -> QuerySet[HelpRequest]:
+def _list_requests(quiz: QuizId, school_class: ClassId, users: str) -> QuerySet[HelpRequest]:
     waiting = HelpRequest.objects.filter(match_users(users), closed_at=None)
     own = waiting.filter(item__attempt__quiz=quiz, item__attempt__school_class=school_class)
     return own.select_related("item")

@@ -36,6 +36,7 @@ from academy.quizzes.models import OVER, Attempt, Mode, Outage, QuizSchedule, Re
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from labs.queries import compile_once
+from labs.users import LoggedInRequest, User
 
 
 class TimeForAllForm(forms.Form):
@@ -47,10 +48,15 @@ class TimeForAllForm(forms.Form):
 @login_required
 @require_safe
 @never_cache
-def show_live(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def show_live(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     school_class, may = require_staff(request, pk)
     held = schedule_of(school_class, schedule)
-    page = {"class": school_class, "may": may, "schedule": held, "board": build_board(held, may)}
+    page = {
+        "class": school_class,
+        "may": may,
+        "schedule": held,
+        "board": build_board(held, may, request.user),
+    }
     return render(request, "invigilation/live.html", page)
 
 
@@ -58,15 +64,15 @@ def show_live(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 @require_safe
 @never_cache
 @gzip_page
-def refresh_live(request: HttpRequest, pk: int, schedule: int) -> JsonResponse:
+def refresh_live(request: LoggedInRequest, pk: int, schedule: int) -> JsonResponse:
     school_class, may = require_staff(request, pk)
-    return JsonResponse(build_board(schedule_of(school_class, schedule), may))
+    return JsonResponse(build_board(schedule_of(school_class, schedule), may, request.user))
 
 
-def build_board(schedule: QuizSchedule, may: Access) -> dict[str, Any]:
+def build_board(schedule: QuizSchedule, may: Access, actor: User) -> dict[str, Any]:
     """`figures` are texts by name, `alerts` is HTML, and `rows` are pairs of an id and HTML."""
     found = seats.load_seats(schedule, seats.select_students(schedule).only(*seats.ROW_FIELDS))
-    listed = sorted((rows.build_row(seat, may) for seat in found), key=lambda row: row.order)
+    listed = sorted((rows.build_row(seat, may, actor) for seat in found), key=lambda row: row.order)
     counts = Counter(row.group for row in listed)
     last = max((seat.ends_at for seat in found if seat.ends_at), default=None)
     day, _, clock = rows.format_when(last, found[0]).rpartition("at ") if last else ("", "", "")
@@ -111,7 +117,7 @@ def render_alerts(schedule: QuizSchedule) -> str:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def help_student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -> HttpResponse:
+def help_student(request: LoggedInRequest, pk: int, schedule: int, enrolment: int) -> HttpResponse:
     """`do` names the action that is unfolded, or that a POST carries out."""
     school_class, may = require_staff(request, pk)
     held = schedule_of(school_class, schedule)
@@ -131,7 +137,7 @@ def help_student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -
         return report_success(request, held, text)
     page = {
         "seat": seat,
-        "row": rows.build_row(seat, may),
+        "row": rows.build_row(seat, may, request.user),
         "cautions": cautions.list_cautions(seat),
         "actions": actions,
         "chosen": chosen,
@@ -144,7 +150,7 @@ def help_student(request: HttpRequest, pk: int, schedule: int, enrolment: int) -
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def add_time_for_all(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def add_time_for_all(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     held, form = (
         schedule_of(require_instructor_of_open_class(request, pk), schedule),
         TimeForAllForm(read_data(request)),
@@ -164,7 +170,7 @@ def add_time_for_all(request: HttpRequest, pk: int, schedule: int) -> HttpRespon
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def send_notice(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
+def send_notice(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
     held = schedule_of(require_instructor_of_open_class(request, pk), schedule)
     form = notices.NoticeForm(marking.published_versions(held), read_data(request))
 

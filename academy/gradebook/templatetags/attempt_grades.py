@@ -9,6 +9,7 @@ from django.db.models import F, QuerySet
 from academy.gradebook import cell_values
 from academy.gradebook.models import Column, GradebookEvent
 from academy.quizzes.models import Attempt
+from labs.ids import ClassId, UserId
 from labs.queries import compile_once
 from lessons.access.snapshots import read_once
 
@@ -37,7 +38,7 @@ def show_decision(attempt: Attempt) -> dict[str, Any]:
 
 @read_once
 @compile_once
-def _list_decisions(school_class: int, user: int) -> QuerySet[Any]:
+def _list_decisions(school_class: ClassId | None, user: UserId) -> QuerySet[Any]:
     log = GradebookEvent.objects.filter(school_class=school_class, user=user).order_by("pk")
     by_staff = log.exclude(state=GradebookEvent.State.GRADED).defer("why")
     return by_staff.annotate(quiz_id=F("column__schedule__quiz"))

@@ -31,7 +31,7 @@ TOO_FEW = "This route has too few open questions for a self-test at the moment."
 
 @read_once
 @compile_once
-def _list_attempts(user: int, key: str) -> QuerySet[Attempt]:
+def _list_attempts(user: int | None, key: str) -> QuerySet[Attempt]:
     return Attempt.objects.filter(user=user, final_of=key)
 
 

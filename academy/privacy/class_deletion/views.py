@@ -16,6 +16,7 @@ from academy.privacy.class_deletion import deletion, export, records
 from academy.privacy.class_deletion.forms import ConfirmationForm
 from academy.quizzes.models import Attempt
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 
 def find_archived_class(request: HttpRequest, pk: int) -> SchoolClass:
@@ -63,7 +64,7 @@ def delete_class(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_safe
 @never_cache
-def show_progress(request: HttpRequest, pk: int) -> HttpResponse:
+def show_progress(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Only for whoever asked for the deletion, because the class has no members any more."""
     entry = deletion.find_entry(pk)
     if entry is None or entry.actor_id != request.user.pk:

@@ -7,6 +7,7 @@ from django import forms
 from django.core.exceptions import PermissionDenied
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.classes.access import Access, access
 from academy.classes.members import ARCHIVED
 from academy.gradebook import cautions, cell_values, grade_changes, standings
@@ -32,7 +33,7 @@ class Action:
     suggests_lifting: ClassVar[bool] = False
 
     def __init__(
-        self, standing: Standing, may: Access, actor: Any, data: Any = None, prefix: str = ""
+        self, standing: Standing, may: Access, actor: User, data: Any = None, prefix: str = ""
     ) -> None:
         self.standing, self.may, self.actor = standing, may, actor
         self.data, self.prefix, self.schedule = data, prefix, standing.schedule

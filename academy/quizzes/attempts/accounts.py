@@ -5,6 +5,7 @@ from typing import Any
 
 from django.db.models import F, Max, Q
 
+from academy.accounts.models import User
 from academy.quizzes.attempts import endings
 from academy.quizzes.attempts.locks import items_of, lock
 from academy.quizzes.models import Attempt, State
@@ -22,7 +23,7 @@ def is_in_attempt(user_id: Any, begun_before: datetime) -> bool:
     return own.filter(is_current, started_at__lt=begun_before).exists()
 
 
-def prepare_adoption(guest: Any, user: Any) -> None:
+def prepare_adoption(guest: Any, user: User) -> None:
     """Resolves conflicts between a guest's attempts and the account's. If both have a quiz open,
     the guest's attempt is submitted. Its tries at a page's question are numbered after theirs.
     """

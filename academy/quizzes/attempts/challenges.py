@@ -41,6 +41,7 @@ from labs.pages import challenge_figures
 from labs.places import Kind, Place
 from labs.replay import challenges
 from labs.runs import known_labs
+from labs.users import User
 from lessons.item_bank import question_store
 
 RUNS_MAX = 30  # begun for one challenge of an attempt; branches do not count
@@ -117,7 +118,7 @@ def has_figure(item: AttemptItem) -> bool:
     return challenge_figures.has_figure(known_labs.find(slug), name)
 
 
-def begin(item: AttemptItem, user: Any) -> Run:
+def begin(item: AttemptItem, user: User) -> Run:
     """Another run of what was dealt. Raises attempts.Refused, runs.RunRequestRefused."""
     with transaction.atomic():
         attempt = locks.lock(item.attempt_id, user)

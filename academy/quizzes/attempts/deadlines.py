@@ -12,12 +12,12 @@ import uuid
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
-from typing import Any
 
 from django.db import connection, transaction
 from django.db.models import Q, QuerySet
 from django.db.models.functions import Now
 
+from academy.accounts.models import User
 from academy.quizzes.attempts import changes, endings, locks
 from academy.quizzes.models import Attempt, QuizSchedule, State
 from academy.quizzes.schedules import policy
@@ -124,7 +124,7 @@ def rules_of(held: Iterable[Attempt]) -> Iterator[tuple[uuid.UUID, Policy]]:
 
 
 @transaction.atomic
-def redate(schedule: QuizSchedule, user: Any = None) -> None:
+def redate(schedule: QuizSchedule, user: User | int | None = None) -> None:
     """The rules have changed, for everybody or for one student: attempts in progress get the
     deadline that holds now.
 

@@ -17,6 +17,7 @@ from academy.quizzes.attempts.refusals import AttemptOver
 from academy.quizzes.models import AnswerFile, AttemptItem, LateFile
 from academy.quizzes.schedules.visibility import is_mere_practice
 from academy.site.refusals import Refused
+from labs.users import User
 
 NOT_IN_PRACTICE = "Files are collected only when a class takes the quiz."
 TOO_LATE = "The attempt is over, so this change to your file does not count."
@@ -26,7 +27,7 @@ def takes_file(item: AttemptItem) -> bool:
     return "takes_file" in item.dealt
 
 
-def store(item: AttemptItem, user: Any, file: UploadedFile) -> AttemptItem:
+def store(item: AttemptItem, user: User, file: UploadedFile) -> AttemptItem:
     """Raises Refused, which is AttemptOver if the time is up."""
     if is_mere_practice(item.attempt):  # nobody would read it, and anybody could fill the database
         raise Refused(NOT_IN_PRACTICE)
@@ -49,12 +50,12 @@ def check(name: str, size: int, *, accept: list[str], bytes_max: int) -> None:
         raise Refused(f"This question takes only {', '.join(endings)} files, so not {name}.")
 
 
-def remove(item: AttemptItem, user: Any) -> AttemptItem:
+def remove(item: AttemptItem, user: User) -> AttemptItem:
     """Raises AttemptOver."""
     return replace(item.attempt_id, user, item.slot, None, b"")
 
 
-def replace(pk: uuid.UUID, user: Any, slot: int, answer: Any, data: bytes) -> AttemptItem:
+def replace(pk: uuid.UUID, user: User, slot: int, answer: Any, data: bytes) -> AttemptItem:
     with transaction.atomic():
         try:
             item = lifecycle.save_read(

@@ -15,6 +15,7 @@ from django.db import IntegrityError, transaction
 from django.db.models import BigIntegerField, Exists, F, Q, QuerySet
 from django.db.models.functions import Coalesce
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.quizzes.attempts import aside, devices, papers, prerendering, question_selection, tries
 from academy.quizzes.attempts.answer_log import (
@@ -62,7 +63,7 @@ Outcome = AttemptItem | Conflict | AttemptOver  # of saving one answer
 
 
 def begin(
-    user: Any, quiz: Quiz, school_class: SchoolClass | None = None, device: str = ""
+    user: User, quiz: Quiz, school_class: SchoolClass | None = None, device: str = ""
 ) -> Attempt:
     """The attempt in progress, else a new one. Without a class it is practice. In a room, it needs
     the `device` that `rooms.entry` has let in. Raises Refused.
@@ -80,35 +81,35 @@ def begin(
     raise Refused("Another tab changed this attempt at the same moment. Try again.")
 
 
-def in_progress(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
+def in_progress(user: User, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
     """Ended first where its time is up."""
     found = find_running(user, quiz, school_class)
     return found if found is not None and not finalize(found.pk) else None
 
 
-def find_running(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
+def find_running(user: User, quiz: Quiz, school_class: SchoolClass | None) -> Attempt | None:
     return take_first(_list_running(user, quiz, getattr(school_class, "pk", NO_CLASS)))
 
 
-def _select_attempts(user: int, quiz: int, school_class: int) -> QuerySet[Attempt]:
+def _select_attempts(user: User, quiz: Quiz, school_class: int) -> QuerySet[Attempt]:
     place = Coalesce("school_class", NO_CLASS, output_field=BigIntegerField())
     own = Attempt.objects.filter(user=user, quiz=quiz, is_review=False)
     return own.alias(place=place).filter(place=school_class)
 
 
 @compile_once
-def _list_running(user: int, quiz: int, school_class: int) -> QuerySet[Attempt]:
+def _list_running(user: User, quiz: Quiz, school_class: int) -> QuerySet[Attempt]:
     return _select_attempts(user, quiz, school_class).filter(state=State.IN_PROGRESS)
 
 
 @compile_once
-def _list_earlier(user: int, quiz: int, school_class: int) -> QuerySet[Attempt, tuple[int, str]]:
+def _list_earlier(user: User, quiz: Quiz, school_class: int) -> QuerySet[Attempt, tuple[int, str]]:
     return _select_attempts(user, quiz, school_class).order_by().values_list("number", "state")
 
 
 @question_selection.wait_for_runs
 def begin_review(
-    user: Any,
+    user: User,
     quiz: Quiz,
     versions: Sequence[QuestionVersion],
     is_retry: bool = False,
@@ -140,7 +141,7 @@ def begin_review(
     return attempt
 
 
-def may_begin(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Policy:
+def may_begin(user: User, quiz: Quiz, school_class: SchoolClass | None) -> Policy:
     """The rules a new attempt would have. A quiz that is set goes on in its class, whatever becomes
     of its lesson. Raises Refused.
     """
@@ -149,13 +150,13 @@ def may_begin(user: Any, quiz: Quiz, school_class: SchoolClass | None) -> Policy
     return may_begin_in_class(user, quiz, school_class)
 
 
-def may_begin_practice(user: Any, quiz: Quiz) -> Policy:
+def may_begin_practice(user: User, quiz: Quiz) -> Policy:
     may_practise(user, quiz)
     _limit_practice(user, policy.now())
     return policy.PRACTICE
 
 
-def _limit_practice(user: Any, at: datetime) -> None:
+def _limit_practice(user: User, at: datetime) -> None:
     recent = Attempt.objects.filter(
         user=user, school_class=None, page_slot=None, started_at__gt=at - timedelta(hours=1)
     ).count()
@@ -166,7 +167,7 @@ def _limit_practice(user: Any, at: datetime) -> None:
         )
 
 
-def may_begin_in_class(user: Any, quiz: Quiz, school_class: SchoolClass) -> Policy:
+def may_begin_in_class(user: User, quiz: Quiz, school_class: SchoolClass) -> Policy:
     at = policy.now()
     schedule = take_first(_list_assigned(user, quiz, school_class))
     if schedule is None or school_class.archived:
@@ -192,7 +193,7 @@ def why_not_begin(rules: Policy, made: int, at: datetime) -> str:
 
 
 @compile_once
-def _list_assigned(user: int, quiz: int, school_class: int) -> QuerySet[QuizSchedule]:
+def _list_assigned(user: User, quiz: Quiz, school_class: SchoolClass) -> QuerySet[QuizSchedule]:
     """A student who has deleted their account meanwhile begins nothing any more."""
     enrolments = Membership.objects.agreed().filter(
         school_class=school_class, user=user, role=Role.STUDENT, user__is_active=True
@@ -206,19 +207,19 @@ def _list_assigned(user: int, quiz: int, school_class: int) -> QuerySet[QuizSche
     ).order_by()
 
 
-def may_practise(user: Any, quiz: Quiz) -> None:
+def may_practise(user: User, quiz: Quiz) -> None:
     """Raises Refused."""
     if why := visibility.why_no_practice(user, quiz):
         raise Refused(why)
 
 
-def counted(user: Any, quiz: Quiz, school_class: SchoolClass) -> int:
+def counted(user: User, quiz: Quiz, school_class: SchoolClass) -> int:
     """How many attempts have been used up."""
     return len(_list_used_up(user, quiz, school_class))
 
 
 @compile_once
-def _list_used_up(user: int, quiz: int, school_class: int) -> QuerySet[Attempt, Any]:
+def _list_used_up(user: User, quiz: Quiz, school_class: SchoolClass) -> QuerySet[Attempt, Any]:
     return (
         Attempt.objects.filter(user=user, quiz=quiz, school_class=school_class)
         .exclude(state=State.VOIDED)
@@ -232,7 +233,7 @@ def _list_used_up(user: int, quiz: int, school_class: int) -> QuerySet[Attempt, 
 @prepare_throughout
 @transaction.atomic
 def _begin(
-    user: Any, quiz: Quiz, school_class: SchoolClass | None, seed: str, device: str = ""
+    user: User, quiz: Quiz, school_class: SchoolClass | None, seed: str, device: str = ""
 ) -> Attempt | None:
     """None where another tab was faster. The student's tabs take turns at their enrolment, so that
     none counts attempts that another adds to; whoever changes the rules waits until the attempt is
@@ -275,13 +276,13 @@ def _begin(
     return attempt
 
 
-def save(pk: uuid.UUID, user: Any, slot: int, sent: Sent) -> AttemptItem:
+def save(pk: uuid.UUID, user: User, slot: int, sent: Sent) -> AttemptItem:
     """Keep an answer that is being worked on. Raises what `save_read` does."""
     return save_read(pk, user, slot, lambda item: sent)
 
 
 def save_read(
-    pk: uuid.UUID, user: Any, slot: int, read: Callable[[AttemptItem], Sent]
+    pk: uuid.UUID, user: User, slot: int, read: Callable[[AttemptItem], Sent]
 ) -> AttemptItem:
     """Keep an answer that only its question can read. Raises AttemptOver, Conflict, Refused,
     Attempt.DoesNotExist, AttemptItem.DoesNotExist, and what `read` raises.
@@ -295,7 +296,7 @@ def save_read(
 @prepare_throughout
 @transaction.atomic
 def save_many(
-    pk: uuid.UUID, user: Any, slots: Collection[int] | None, read: Callable[[AttemptItem], Sent]
+    pk: uuid.UUID, user: User, slots: Collection[int] | None, read: Callable[[AttemptItem], Sent]
 ) -> dict[int, Outcome]:
     """The same for several answers or all, each of which is stored or refused on its own."""
     attempt = lock(pk, user)
@@ -362,7 +363,7 @@ def note_check(item: AttemptItem, answer: Any, at: datetime) -> None:
 
 
 @question_selection.wait_for_runs
-def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
+def deal_again(pk: uuid.UUID, user: User, slot: int) -> AttemptItem:
     """In practice, another variant of a question whose answer was told. Raises Refused,
     Attempt.DoesNotExist, AttemptItem.DoesNotExist.
     """
@@ -395,7 +396,7 @@ def deal_again(pk: uuid.UUID, user: Any, slot: int) -> AttemptItem:
     return item
 
 
-def submit(pk: uuid.UUID, user: Any, submit_key: uuid.UUID, sent: Mapping[int, Sent]) -> Receipt:
+def submit(pk: uuid.UUID, user: User, submit_key: uuid.UUID, sent: Mapping[int, Sent]) -> Receipt:
     """Hand in, with what the page held. The same receipt again for whoever asks again. Raises
     Conflict, Refused, Attempt.DoesNotExist.
     """
@@ -405,7 +406,7 @@ def submit(pk: uuid.UUID, user: Any, submit_key: uuid.UUID, sent: Mapping[int, S
 @prepare_throughout
 def submit_read(
     pk: uuid.UUID,
-    user: Any,
+    user: User,
     submit_key: uuid.UUID,
     read: Callable[[Mapping[int, AttemptItem]], Mapping[int, Sent]],
 ) -> Receipt:
@@ -434,7 +435,7 @@ def submit_read(
 
 def find_repeated_submission(
     pk: uuid.UUID,
-    user: Any,
+    user: User,
     submit_key: uuid.UUID,
     read: Callable[[Mapping[int, AttemptItem]], Mapping[int, Sent]],
 ) -> Receipt | None:
@@ -456,7 +457,7 @@ def find_repeated_submission(
 
 
 @compile_once
-def _list_receipts(pk: uuid.UUID, user: int, submit_key: uuid.UUID) -> QuerySet[Receipt]:
+def _list_receipts(pk: uuid.UUID, user: User, submit_key: uuid.UUID) -> QuerySet[Receipt]:
     own = Receipt.objects.filter(attempt=pk, attempt__user=user, attempt__submit_key=submit_key)
     return own.exclude(attempt__state=State.IN_PROGRESS).select_related("attempt")
 
@@ -510,7 +511,7 @@ def select_late() -> QuerySet[ResponseEvent]:
 
 
 @transaction.atomic
-def abandon(pk: uuid.UUID, user: Any) -> None:
+def abandon(pk: uuid.UUID, user: User) -> None:
     """Give up practice that is in progress. Raises Refused for an attempt that counts."""
     attempt = lock(pk, user)
     if not attempt.practice:

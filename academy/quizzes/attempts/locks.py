@@ -11,10 +11,12 @@ from typing import Any
 from django.contrib.postgres.expressions import ArraySubquery
 from django.db.models import OuterRef, QuerySet
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.attempts.prerendering import select_prepared
 from academy.quizzes.models import Attempt, AttemptItem, ResponseEvent
 from academy.quizzes.schedules.earliest_end import EARLIEST_END
+from labs.ids import UserId
 from labs.queries import compile_once, fetch_rows, match_any
 from lessons.models import Quiz
 
@@ -27,18 +29,18 @@ def keep_rules(quiz: Quiz, school_class: SchoolClass) -> None:
     fetch_rows(f"{sql} FOR SHARE", given=[quiz.pk, school_class.pk])
 
 
-def lock_enrolment(school_class: SchoolClass, user: Any) -> None:
+def lock_enrolment(school_class: SchoolClass, user: User | UserId) -> None:
     """Whoever adds an attempt holds it, so that no two count the same attempts."""
     _lock_enrolment(school_class, user)
 
 
 @compile_once
-def _lock_enrolment(school_class: int, user: int) -> QuerySet[Membership]:
+def _lock_enrolment(school_class: SchoolClass, user: User | UserId) -> QuerySet[Membership]:
     rows = Membership.objects.select_for_update(no_key=True)
     return rows.filter(school_class=school_class, user=user)
 
 
-def lock(pk: uuid.UUID, user: Any = None, *, wait: bool = True) -> Attempt:
+def lock(pk: uuid.UUID, user: User | None = None, *, wait: bool = True) -> Attempt:
     """The attempt's row, held. With a user only theirs. Raises Attempt.DoesNotExist, without
     waiting also where somebody holds it.
     """
@@ -67,7 +69,7 @@ def _lock_attempt(pk: uuid.UUID) -> QuerySet[Attempt]:
 
 
 @compile_once
-def _lock_own_attempt(pk: uuid.UUID, user: int) -> QuerySet[Attempt]:
+def _lock_own_attempt(pk: uuid.UUID, user: User) -> QuerySet[Attempt]:
     rows: Any = _select_attempts()
     return rows.filter(pk=pk, user=user).annotate(earliest_end=EARLIEST_END)
 
@@ -91,7 +93,7 @@ def lock_slots(attempt: Attempt, slots: Collection[int] | None = None) -> dict[i
 
 
 @compile_once
-def _lock_range(attempt: uuid.UUID, first: int, last: int) -> QuerySet[AttemptItem]:
+def _lock_range(attempt: Attempt, first: int, last: int) -> QuerySet[AttemptItem]:
     events = ResponseEvent.objects.filter(item=OuterRef("pk"), client_event_id__isnull=False)
     logged = ArraySubquery(events.order_by().values("client_event_id"))
     rows: Any = _select_items().filter(attempt=attempt, slot__gte=first, slot__lte=last)

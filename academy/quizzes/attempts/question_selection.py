@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from functools import wraps
 from typing import Any
 
+from academy.accounts.models import User
 from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.schedules import layouts
 from academy.quizzes.schedules.policy import Policy
@@ -44,7 +45,7 @@ def wait_for_runs[**Arguments, Result](
     return repeat
 
 
-def list_practice_slots(quiz: Quiz, user: Any) -> list[dict[str, Any]]:
+def list_practice_slots(quiz: Quiz, user: User) -> list[dict[str, Any]]:
     """Without the questions that are private, or whose own lesson is closed to the user."""
     hidden = find_hidden(user, quiz.uids)
     if borrowed := quiz.borrowed_uids:

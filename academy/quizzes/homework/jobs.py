@@ -6,6 +6,7 @@ Its key is a user's id with the name of a quiz, or without one for all of their 
 from collections.abc import Collection, Iterable
 from typing import Any
 
+from academy.accounts.models import User
 from academy.classes.models import Membership, Role
 from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
@@ -104,7 +105,7 @@ def follow_enrolment(membership: Membership, **signal: Any) -> None:
     follow_work(membership.user_id)
 
 
-def follow_adoption(user: Any, **signal: Any) -> None:
+def follow_adoption(user: User, **signal: Any) -> None:
     """Receives `adopted`: what a guest did now belongs to this account."""
     follow_work(user.pk)
 

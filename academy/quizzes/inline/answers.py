@@ -10,6 +10,7 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
+from academy.accounts.models import User
 from academy.quizzes.attempts import answer_log, lifecycle, question_selection, tries
 from academy.quizzes.inline.questions import stamp_variant
 from academy.quizzes.marking import marks
@@ -45,7 +46,7 @@ def prepare_run(item: AttemptItem) -> None:
     dealing.deal_paper({item.question_version: item.seed}, dealing.Purpose.PRACTICE)
 
 
-def check_answer(item: AttemptItem, user: Any, answer: Any) -> None:
+def check_answer(item: AttemptItem, user: User, answer: Any) -> None:
     """Raises Refused."""
     try:
         mark = marks.mark(item, answer)  # outside the transaction, as it may wait for a worker
@@ -64,7 +65,7 @@ def check_answer(item: AttemptItem, user: Any, answer: Any) -> None:
 
 
 @transaction.atomic
-def store_first_try(item: AttemptItem, user: Any, answer: Any, mark: Mark, at: datetime) -> None:
+def store_first_try(item: AttemptItem, user: User, answer: Any, mark: Mark, at: datetime) -> None:
     attempt = item.attempt
     attempt.user, attempt.state, attempt.finalize_reason = user, State.GRADED, EndReason.STUDENT
     attempt.started_at = attempt.submitted_at = item.drafted_at = at

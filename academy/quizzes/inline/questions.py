@@ -22,6 +22,7 @@ from academy.quizzes.models import Attempt, AttemptItem
 from academy.quizzes.pages import feedback, presentation
 from academy.quizzes.schedules.visibility import list_being_written
 from labs.queries import compile_once, match_any
+from labs.users import AnyUser, require_user
 from lessons.item_bank import dealing, quiz_places, selection, variant_picks
 from lessons.item_bank.purposes import Purpose
 from lessons.models import QuestionVersion, Quiz
@@ -106,7 +107,7 @@ def _list_newest_items(user: int, quizzes: list[int]) -> QuerySet[AttemptItem]:
 
 
 def list_questions(
-    user: Any, quizzes: Sequence[Quiz], asks_type: Callable[[str], bool] = registry.is_quick
+    user: AnyUser, quizzes: Sequence[Quiz], asks_type: Callable[[str], bool] = registry.is_quick
 ) -> list[PageQuestion]:
     """For blocks on pages that the user may read. The queries do not grow with the questions."""
     readable = load_readable(user, {uid for quiz in quizzes for uid in quiz.uids}, asks_type)
@@ -137,7 +138,7 @@ def list_pools(quiz: Quiz) -> list[list[str]]:
 
 
 def load_readable(
-    user: Any, uids: Collection[str], asks_type: Callable[[str], bool] = registry.is_quick
+    user: AnyUser, uids: Collection[str], asks_type: Callable[[str], bool] = registry.is_quick
 ) -> dict[str, QuestionVersion]:
     versions = [one for one in _list_public(sorted(uids)) if asks_type(one.question.type)]
     if any(one.question.lesson and one.question.lesson.is_limited for one in versions):
@@ -148,7 +149,7 @@ def load_readable(
 
 def find_item(
     question: PageQuestion,
-    user: Any,
+    user: AnyUser,
     candidates: Mapping[str, QuestionVersion],
     last: AttemptItem | None,
 ) -> AttemptItem:
@@ -156,7 +157,8 @@ def find_item(
     by_key = {version.pk: version for version in candidates.values()}
     previous = by_key.get(last.question_version_id) if last else None
     if last and previous and not last.tries.get("is_closed"):
-        last.question_version, last.attempt.user, last.attempt.quiz = previous, user, question.quiz
+        last.question_version, last.attempt.quiz = previous, question.quiz
+        last.attempt.user = require_user(user)
         return last
     number = last.attempt.number + 1 if last else 1
     reader = user.pk if last or (user.pk and not user.is_guest) else "guest"

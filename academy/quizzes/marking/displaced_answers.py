@@ -4,10 +4,10 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
-from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.quizzes.attempts import locks
 from academy.quizzes.marking import interventions, late_answers, marks
 from academy.quizzes.models import (
@@ -79,7 +79,7 @@ def decide(
     accepted: Collection[int],
     *,
     seen_at: datetime,
-    actor: Any,
+    actor: User,
 ) -> None:
     """Accepts these events, and declines the others that the actor saw. Raises Refused."""
     locks.keep_rules(schedule.quiz, schedule.school_class)

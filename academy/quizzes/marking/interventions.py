@@ -12,6 +12,7 @@ from typing import Any
 from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.audit.models import Entry, record
 from academy.quizzes import signals
 from academy.quizzes.attempts import continuations, endings, locks
@@ -32,7 +33,7 @@ EXCUSED = "An instructor excused this question, so it needs no mark."
 Kind = GradeEvent.Kind
 
 
-def mark(item: AttemptItem, points: Decimal, *, actor: Any, reason: str) -> GradeEvent:
+def mark(item: AttemptItem, points: Decimal, *, actor: User, reason: str) -> GradeEvent:
     """So many of the question's points. It stands above any mark that is not by hand, and over one
     by hand before it. Raises Refused.
     """
@@ -46,7 +47,7 @@ def mark(item: AttemptItem, points: Decimal, *, actor: Any, reason: str) -> Grad
 
 
 def mark_by_rubric(
-    item: AttemptItem, given: Mark, *, actor: Any, replaces: int | None
+    item: AttemptItem, given: Mark, *, actor: User, replaces: int | None
 ) -> GradeEvent:
     """`replaces`: the id of the mark that the marker saw, if there was one. Raises Refused."""
     with transaction.atomic():
@@ -66,14 +67,14 @@ def mark_by_rubric(
         )
 
 
-def excuse(item: AttemptItem, *, actor: Any, reason: str) -> GradeEvent:
+def excuse(item: AttemptItem, *, actor: User, reason: str) -> GradeEvent:
     """The question counts neither for nor against the student. Raises Refused."""
     with transaction.atomic():
         hold(item.attempt_id, actor)
         return marks.decide(item, Kind.EXCUSED, actor=actor, reason=reason)
 
 
-def take_back(item: AttemptItem, *, actor: Any, reason: str) -> GradeEvent:
+def take_back(item: AttemptItem, *, actor: User, reason: str) -> GradeEvent:
     """What was decided by hand counts no more. Raises Refused."""
     with transaction.atomic():
         hold(item.attempt_id, actor)
@@ -89,7 +90,7 @@ def is_by_hand(event: GradeEvent | None) -> bool:
     return event is not None and event.kind in marks.BY_HAND
 
 
-def end(pk: uuid.UUID, *, actor: Any, reason: str) -> None:
+def end(pk: uuid.UUID, *, actor: User, reason: str) -> None:
     """Hand in for the student what is saved. Raises Refused."""
     endings.finalize(pk)  # its time may be up, and then that is why it ended
     with transaction.atomic():
@@ -100,7 +101,7 @@ def end(pk: uuid.UUID, *, actor: Any, reason: str) -> None:
         tell(attempt, ENDED, reason)
 
 
-def void(pk: uuid.UUID, *, actor: Any, reason: str) -> None:
+def void(pk: uuid.UUID, *, actor: User, reason: str) -> None:
     """An attempt that counts neither as a mark nor as one of those allowed. Its answers and marks
     stay. Raises Refused.
     """
@@ -118,7 +119,7 @@ def void(pk: uuid.UUID, *, actor: Any, reason: str) -> None:
         )
 
 
-def restore(pk: uuid.UUID, *, actor: Any, reason: str) -> None:
+def restore(pk: uuid.UUID, *, actor: User, reason: str) -> None:
     """As it was before `void`. Raises Refused."""
     with transaction.atomic():
         attempt = hold(pk, actor)
@@ -140,7 +141,7 @@ def restore(pk: uuid.UUID, *, actor: Any, reason: str) -> None:
             endings.ask_for_marks([pk])
 
 
-def mark_again(pk: uuid.UUID, *, actor: Any) -> None:
+def mark_again(pk: uuid.UUID, *, actor: User) -> None:
     """Let a worker try anew what it could not mark. Raises Refused."""
     with transaction.atomic():
         attempt = hold(pk, actor)
@@ -155,7 +156,7 @@ def mark_again(pk: uuid.UUID, *, actor: Any) -> None:
         endings.ask_for_marks([pk])
 
 
-def hold(pk: uuid.UUID, actor: Any) -> Attempt:
+def hold(pk: uuid.UUID, actor: User) -> Attempt:
     attempt = locks.lock(pk)
     if attempt.user_id == actor.pk:
         raise Refused(
@@ -164,7 +165,7 @@ def hold(pk: uuid.UUID, actor: Any) -> Attempt:
     return attempt
 
 
-def because(attempt: Attempt, what: str, actor: Any, reason: str) -> dict[str, Any]:
+def because(attempt: Attempt, what: str, actor: User, reason: str) -> dict[str, Any]:
     """For the log of the student's cell, which the student can read."""
     return {"actor": actor, "reason": f"Attempt {attempt.number} {what}: {reason.strip()}"[:300]}
 

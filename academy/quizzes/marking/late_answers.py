@@ -15,6 +15,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
+from academy.accounts.models import User
 from academy.quizzes.attempts import answer_log, endings, files, lifecycle, locks
 from academy.quizzes.marking import interventions, reopening
 from academy.quizzes.models import (
@@ -157,7 +158,7 @@ def has_its_file(event: ResponseEvent) -> bool:
 
 @transaction.atomic
 def accept(
-    schedule: QuizSchedule, attempt: Attempt, seen_at: datetime, *, actor: Any, reason: str
+    schedule: QuizSchedule, attempt: Attempt, seen_at: datetime, *, actor: User, reason: str
 ) -> Attempt | None:
     """The attempt that counts in its place, or None if it has no such answers any more. Raises
     Refused.
@@ -182,7 +183,7 @@ def decline(schedule: QuizSchedule, attempts: Collection[Attempt], seen_at: date
 
 
 def hand_in_again(
-    ended: Attempt, late: dict[int, ResponseEvent], until: datetime, *, actor: Any, reason: str
+    ended: Attempt, late: dict[int, ResponseEvent], until: datetime, *, actor: User, reason: str
 ) -> Attempt:
     """`late` is by slot. The caller holds the rules and the attempt."""
     made, items = reopening.continue_attempt(ended, None, ACCEPTED, actor=actor, reason=reason)

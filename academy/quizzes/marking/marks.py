@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 from django.db import transaction
 from django.db.models import F, QuerySet
 
+from academy.accounts.models import User
 from academy.quizzes import signals
 from academy.quizzes.attempts import challenges, endings, locks
 from academy.quizzes.marking import judges, lab_faults, rubric_versions
@@ -445,7 +446,7 @@ def decide(
     item: AttemptItem,
     kind: str,
     *,
-    actor: Any,
+    actor: User,
     reason: str,
     fraction: Decimal = NOTHING,
     said: tuple[Feedback, ...] = (),

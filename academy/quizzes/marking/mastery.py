@@ -21,6 +21,7 @@ from uuid import UUID
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.fields.json import KeyTextTransform, KeyTransform
 
+from academy.accounts.models import User
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, EndReason, GradeEvent, ResponseEvent
 from academy.quizzes.schedules import policy
@@ -106,7 +107,7 @@ def mastery(concept: Concept, results: Sequence[Result]) -> Mastery:
 
 
 @use_snapshot()
-def answers(user: Any) -> list[Result]:
+def answers(user: User) -> list[Result]:
     """The marks that the student may see, oldest first."""
     released = find_released(user)
     submitted = {attempt.pk: attempt.submitted_at for attempt in released if attempt.submitted_at}
@@ -177,7 +178,7 @@ def _list_events(attempts: list[UUID]) -> QuerySet[GradeEvent, Any]:
     )
 
 
-def find_unsubmitted_checks(user: Any) -> dict[Showing, datetime]:
+def find_unsubmitted_checks(user: User) -> dict[Showing, datetime]:
     """When a key was first shown in practice that was discarded or is still open."""
     return {(uid, variant, find_day(at)): at for uid, variant, at in _list_checks(user.pk)}
 
@@ -196,7 +197,7 @@ def _list_finished(user: int) -> QuerySet[Attempt]:
 
 
 @use_snapshot()
-def find_released(user: Any) -> list[Attempt]:
+def find_released(user: User) -> list[Attempt]:
     """Finds the finished attempts whose points the student sees."""
     own, at = _list_finished(user.pk), policy.now()
     place = attrgetter("quiz_id", "school_class_id")

@@ -7,11 +7,11 @@ The gradebook goes on showing the earlier mark until the new attempt has one.
 """
 
 from datetime import timedelta
-from typing import Any
 
 from django.db import IntegrityError, transaction
 from django.db.models import Max
 
+from academy.accounts.models import User
 from academy.classes.models import Role
 from academy.quizzes import signals
 from academy.quizzes.attempts import (
@@ -33,7 +33,7 @@ RUNNING = "The student has another attempt of this quiz in progress. End that on
 
 
 @transaction.atomic
-def reopen(attempt: Attempt, *, minutes: float, actor: Any, reason: str) -> Attempt:
+def reopen(attempt: Attempt, *, minutes: float, actor: User, reason: str) -> Attempt:
     """The attempt that continues it, with at least so many minutes from now. Raises Refused."""
     school_class = attempt.school_class
     if school_class is None:
@@ -52,7 +52,7 @@ def reopen(attempt: Attempt, *, minutes: float, actor: Any, reason: str) -> Atte
 
 
 @transaction.atomic
-def undo(attempt: Attempt, *, actor: Any, reason: str) -> None:
+def undo(attempt: Attempt, *, actor: User, reason: str) -> None:
     """The attempt that this one continues counts again. Both keep their logs. Raises Refused."""
     if attempt.continues_id is None:
         raise Refused("This attempt continues no earlier one.")
@@ -66,7 +66,7 @@ def undo(attempt: Attempt, *, actor: Any, reason: str) -> None:
 
 
 def continue_attempt(
-    ended: Attempt, time: timedelta | None, did: str, *, actor: Any, reason: str
+    ended: Attempt, time: timedelta | None, did: str, *, actor: User, reason: str
 ) -> tuple[Attempt, list[AttemptItem]]:
     """The attempt that counts in its place, and its items. Without `time`, the student cannot work
     on it, and the caller ends it. The caller holds the rules and the attempt. Raises Refused.

@@ -30,6 +30,7 @@ from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.earliest_end import EARLIEST_END
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
+from labs.users import require_user
 from lessons.access.snapshots import use_snapshot
 from lessons.item_bank import quiz_places
 
@@ -54,7 +55,7 @@ def find_own(pk: uuid.UUID, user_id: int | None) -> Attempt | None:
 
 
 @compile_once
-def _list_own(pk: uuid.UUID, user: int) -> QuerySet[Attempt]:
+def _list_own(pk: uuid.UUID, user: int | None) -> QuerySet[Attempt]:
     rows: Any = Attempt.objects.select_related("quiz__lesson", "school_class")
     return rows.filter(pk=pk, user=user).annotate(earliest_end=EARLIEST_END)
 
@@ -296,7 +297,9 @@ def save_all(request: HttpRequest, found: Attempt, sent: Mapping[int, Sent]) -> 
     """Save the answers. Returns the page to show where something needs the student first."""
     conflict: list[Any] = []
     too_late = None
-    outcomes = lifecycle.save_many(found.pk, request.user, sent, lambda item: sent[item.slot])
+    outcomes = lifecycle.save_many(
+        found.pk, require_user(request.user), sent, lambda item: sent[item.slot]
+    )
     for outcome in outcomes.values():
         if isinstance(outcome, Conflict):
             conflict += outcome.items
@@ -347,7 +350,7 @@ def whole(written: str) -> int:
 def abandon(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     found = own(request, pk)
     try:
-        lifecycle.abandon(pk, request.user)
+        lifecycle.abandon(pk, require_user(request.user))
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("quizzes:attempt", pk)

@@ -9,6 +9,7 @@ from typing import Any
 from django.contrib.postgres.expressions import ArraySubquery
 from django.db.models import OuterRef, QuerySet
 
+from academy.accounts.models import User
 from academy.classes.access import is_somebody
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.marking import marks
@@ -18,6 +19,7 @@ from academy.quizzes.pages import presentation
 from academy.quizzes.schedules import policy, visibility
 from academy.quizzes.schedules.policy import Policy
 from labs.queries import compile_once
+from labs.users import AnyUser
 from lessons.access.snapshots import use_snapshot
 from lessons.item_bank import question_store
 from lessons.models import Quiz
@@ -93,7 +95,7 @@ class Offer:
         return self.rules.due_at is not None and self.rules.due_at < self.at
 
 
-def past(user: Any, found: list[Attempt]) -> list[PastAttempt]:
+def past(user: AnyUser, found: list[Attempt]) -> list[PastAttempt]:
     """With marks where the student may see them."""
     scores = marks.load_scores(one for one in found if one.is_over)
     hidden = visibility.find_hidden(
@@ -111,7 +113,7 @@ def past(user: Any, found: list[Attempt]) -> list[PastAttempt]:
 
 
 @use_snapshot()
-def list_offers(user: Any, schedules: list[QuizSchedule], attempts: list[Attempt]) -> list[Offer]:
+def list_offers(user: User, schedules: list[QuizSchedule], attempts: list[Attempt]) -> list[Offer]:
     """`attempts` are the user's, and may include those at other quizzes."""
     by_place: dict[tuple[int, int | None], list[PastAttempt]] = {
         (one.quiz_id, one.school_class_id): [] for one in schedules
@@ -123,7 +125,7 @@ def list_offers(user: Any, schedules: list[QuizSchedule], attempts: list[Attempt
     return [make_offer(user, one, by_place[one.quiz_id, one.school_class_id]) for one in schedules]
 
 
-def make_offer(user: Any, schedule: QuizSchedule, own: list[PastAttempt]) -> Offer:
+def make_offer(user: User, schedule: QuizSchedule, own: list[PastAttempt]) -> Offer:
     running = next((one.attempt for one in own if one.attempt.state == State.IN_PROGRESS), None)
     rules, at = policy.for_user(schedule, user), policy.now()
     made = sum(one.attempt.is_used_up for one in own)
@@ -134,12 +136,12 @@ def make_offer(user: Any, schedule: QuizSchedule, own: list[PastAttempt]) -> Off
     return Offer(schedule=schedule, rules=rules, past=own, running=running, refused=refused, at=at)
 
 
-def schedules_of(user: Any) -> list[QuizSchedule]:
+def schedules_of(user: AnyUser) -> list[QuizSchedule]:
     """Of the classes in which the user is a student."""
     return _list_all_schedules(user.pk) if is_somebody(user) else []
 
 
-def _select_schedules(user: Any) -> QuerySet[QuizSchedule]:
+def _select_schedules(user: User | int) -> QuerySet[QuizSchedule]:
     return policy.select_schedules(user).select_related("quiz__lesson", "school_class")
 
 
@@ -147,15 +149,15 @@ _list_all_schedules = compile_once(_select_schedules)
 
 
 @compile_once
-def _list_schedules(user: int, quiz: int) -> QuerySet[QuizSchedule]:
+def _list_schedules(user: int, quiz: Quiz) -> QuerySet[QuizSchedule]:
     return _select_schedules(user).filter(quiz=quiz)
 
 
-def attempts_of(user: Any, **where: Any) -> list[Attempt]:
+def attempts_of(user: User, **where: Any) -> list[Attempt]:
     return list(_select_attempts(user).filter(**where))
 
 
-def _select_attempts(user: Any) -> QuerySet[Attempt]:
+def _select_attempts(user: User | int) -> QuerySet[Attempt]:
     own = Attempt.objects.filter(user=user).order_by("-started_at", "-number")
     items = AttemptItem.objects.filter(attempt=OuterRef("pk")).order_by()
     uids = ArraySubquery(items.values("question_version__question__uid"))
@@ -164,11 +166,11 @@ def _select_attempts(user: Any) -> QuerySet[Attempt]:
 
 
 @compile_once
-def _list_attempts(user: int, quiz: int) -> QuerySet[Attempt]:
+def _list_attempts(user: int, quiz: Quiz) -> QuerySet[Attempt]:
     return _select_attempts(user).filter(quiz=quiz, is_review=False)
 
 
-def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
+def of_quiz(user: AnyUser, quiz: Quiz) -> dict[str, Any]:
     page: dict[str, Any] = {"offers": [], "practice": [], "running": None}
     if quiz.lesson:
         page["why_no_practice"] = visibility.why_no_practice(user, quiz)
@@ -186,13 +188,13 @@ def of_quiz(user: Any, quiz: Quiz) -> dict[str, Any]:
     }
 
 
-def open_quizzes(user: Any, name: str | None = None) -> list[Quiz]:
+def open_quizzes(user: AnyUser, name: str | None = None) -> list[Quiz]:
     """Those that this user can practise, or only the one with this name."""
     asked = (one for one in question_store.list_quizzes(user, name) if name or one.is_listed)
     return [one for one in asked if not (one.is_exam and visibility.why_no_practice(user, one))]
 
 
-def of_user(user: Any) -> dict[str, Any]:
+def of_user(user: User) -> dict[str, Any]:
     return {
         "offers": list_offers(user, schedules_of(user), _list_in_classes(user.pk)),
         "practice": past(user, _list_recent_practice(user.pk)),

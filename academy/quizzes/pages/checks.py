@@ -27,6 +27,7 @@ from academy.quizzes.schedules import policy, visibility
 from academy.site.refusals import Refused
 from labs.engine.errors import LabError
 from labs.models import Run
+from labs.users import require_user
 from lessons.questions.model import Unreadable
 
 NOT_NOW = "You can check single answers only in practice, while the attempt is in progress."
@@ -135,7 +136,7 @@ def again(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     try:
         if not is_varied:
             raise Refused("This question has no other variants.")
-        item = lifecycle.deal_again(pk, request.user, slot)
+        item = lifecycle.deal_again(pk, require_user(request.user), slot)
     except Refused as refused:
         if wants_json:
             return JsonResponse({"text": str(refused)}, status=409)

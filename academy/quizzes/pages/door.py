@@ -14,16 +14,17 @@ from academy.quizzes.rooms import entry, newcomers
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
+from labs.users import LoggedInRequest
 from lessons.models import Quiz
 
 
 @compile_once
-def _list_rooms(quiz: int, school_class: int) -> QuerySet[QuizSchedule]:
+def _list_rooms(quiz: Quiz, school_class: SchoolClass | None) -> QuerySet[QuizSchedule]:
     return QuizSchedule.objects.filter(quiz=quiz, school_class=school_class, mode=Mode.ROOM)
 
 
 def take_code(
-    request: HttpRequest, quiz: Quiz, school_class: SchoolClass | None
+    request: LoggedInRequest, quiz: Quiz, school_class: SchoolClass | None
 ) -> HttpResponse | None:
     """None without a code or a room. Beginning in the ordinary way never opens a room."""
     schedule = take_first(_list_rooms(quiz, school_class)) if "code" in request.POST else None
@@ -39,7 +40,7 @@ def take_code(
 
 @login_required
 @require_POST
-def enter_class(request: HttpRequest, pk: int) -> HttpResponse:
+def enter_class(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Somebody who waits for a place types a room's code, which also begins the exam."""
     waiting = join_requests.select_own(request.user).filter(school_class=pk).first()
     if waiting is None:  # perhaps they were let in while they typed

@@ -18,6 +18,7 @@ from academy.quizzes.models import AttemptItem, State
 from academy.quizzes.pages import presentation
 from academy.quizzes.pages.drafts import item_of, part
 from academy.site.refusals import Refused
+from labs.users import require_user
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -48,10 +49,10 @@ def upload(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
 
 def changed(request: HttpRequest, item: AttemptItem) -> AttemptItem:
     if request.POST.get("remove"):
-        return files.remove(item, request.user)
+        return files.remove(item, require_user(request.user))
     if not (sent := request.FILES.getlist("file")):
         raise Refused("Choose a file first.")
-    return files.store(item, request.user, sent[0])
+    return files.store(item, require_user(request.user), sent[0])
 
 
 def page(

@@ -11,6 +11,7 @@ from django.db.models import Q, QuerySet
 from academy.quizzes.marking import displaced_answers
 from academy.quizzes.models import Attempt, ResponseEvent
 from academy.quizzes.schedules import policy
+from labs.ids import QuizId, UserId
 from labs.queries import compile_once
 
 Kind = ResponseEvent.Kind
@@ -38,7 +39,7 @@ def find(attempt: Attempt) -> KeptAnswers:
 
 
 @compile_once
-def _list_kept(user: int, quiz: int, seed: str) -> QuerySet[ResponseEvent, tuple[int, str]]:
+def _list_kept(user: UserId, quiz: QuizId, seed: str) -> QuerySet[ResponseEvent, tuple[int, str]]:
     """All versions of a paper have its seed."""
     events = ResponseEvent.objects.filter(
         Q(answer__isnull=False) | Q(typed__isnull=False),

@@ -24,6 +24,7 @@ from labs.models import Run
 from labs.pages.challenge_figures import build_dealt_figure
 from labs.pages.json_api import json_view
 from labs.pages.player import player_context
+from labs.users import require_user
 
 
 def challenge_of(request: HttpRequest, pk: uuid.UUID, slot: int) -> AttemptItem:
@@ -92,7 +93,7 @@ def begin(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
         if trouble := attempts.save_all(request, item.attempt, answers):
             return trouble
     try:
-        run = challenges.begin(item, request.user)
+        run = challenges.begin(item, require_user(request.user))
     except (Refused, runs.RunRequestRefused) as refused:
         messages.error(request, str(refused))
         return redirect("quizzes:attempt", pk)
@@ -107,7 +108,7 @@ def create_run(request: HttpRequest, pk: uuid.UUID, slot: int) -> JsonResponse:
     """
     item = challenge_of(request, pk, slot)
     try:
-        run = challenges.begin(item, request.user)
+        run = challenges.begin(item, require_user(request.user))
     except Refused as refused:
         raise runs.RunRequestRefused("denied", str(refused)) from refused
     return JsonResponse(
@@ -125,7 +126,10 @@ def choose(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     answer = rest | {"run": str(run_of(item, chosen).pk)} if chosen else rest or None
     try:
         lifecycle.save(
-            pk, request.user, slot, lifecycle.Sent(answer=answer, base_rev=item.draft_rev)
+            pk,
+            require_user(request.user),
+            slot,
+            lifecycle.Sent(answer=answer, base_rev=item.draft_rev),
         )
     except Refused as refused:
         messages.error(request, str(refused))

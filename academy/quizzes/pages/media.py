@@ -1,10 +1,10 @@
 """Who may fetch the pictures and attachments of questions: whoever a page would show them to."""
 
 from collections.abc import Collection
-from typing import Any
 
 from django.db.models import F
 
+from academy.accounts.models import User
 from academy.classes.access import STAFF
 from academy.classes.models import Membership
 from academy.quizzes.marking import marks
@@ -12,6 +12,7 @@ from academy.quizzes.models import AttemptItem, QuizSchedule, State
 from academy.quizzes.pages import presentation
 from academy.quizzes.schedules import visibility
 from academy.quizzes.schedules.visibility import list_being_written
+from labs.users import AnyUser
 from lessons.content.media import address_of, names_in
 from lessons.content.quiz_display import Display
 from lessons.item_bank import question_store
@@ -20,7 +21,7 @@ from lessons.models import Audience, QuestionVersion, Quiz
 from lessons.questions.model import Question
 
 
-def may_see(user: Any, name: str) -> bool:
+def may_see(user: AnyUser, name: str) -> bool:
     """Lessons ask this for a visitor before they ask it for a user."""
     naming = QuestionVersion.objects.filter(source__contains=f"media:{name}")
     versions = [one for one in naming.select_related("question") if name in names_in(one.source)]
@@ -38,7 +39,7 @@ def may_see(user: Any, name: str) -> bool:
     )
 
 
-def is_asked_in_page(user: Any, versions: Collection[QuestionVersion]) -> bool:
+def is_asked_in_page(user: User, versions: Collection[QuestionVersion]) -> bool:
     """A page shows a question before its reader has an attempt."""
     inline = Quiz.objects.filter(display=Display.INLINE, is_asked=True)
     uids = {uid for quiz in inline for uid in quiz.uids}
@@ -57,7 +58,7 @@ def can_be_practised(versions: Collection[QuestionVersion]) -> bool:
     return published.exists()
 
 
-def teaches(user: Any, uids: set[str]) -> bool:
+def teaches(user: User, uids: set[str]) -> bool:
     """Whether the user is staff of a class that is asked, or was asked, one of the questions."""
     classes = Membership.objects.agreed().filter(user=user, role__in=STAFF).values("school_class")
     schedules = QuizSchedule.objects.filter(school_class__in=classes).select_related("quiz")

@@ -21,6 +21,7 @@ from academy.quizzes.preparation import demand
 from academy.quizzes.schedules import layouts
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
+from labs.users import AnyUser, LoggedInRequest, ensure_user
 from lessons.access.rights import may_write
 from lessons.access.snapshots import use_snapshot
 from lessons.course.outlines import may_read_quiz
@@ -43,18 +44,18 @@ def _list_named(name: str) -> QuerySet[Quiz]:
     return Quiz.objects.select_related("lesson").filter(name=name).order_by()
 
 
-def is_listed_for(found: Quiz, user: Any) -> bool:
+def is_listed_for(found: Quiz, user: AnyUser) -> bool:
     if found.is_exam:
         return not found.is_from_bank and may_write(user)
     return may_read_quiz(user, found)
 
 
-def is_set_for(found: Quiz, user: Any) -> bool:
+def is_set_for(found: Quiz, user: AnyUser) -> bool:
     return bool(_list_setting_classes(found, user.pk))
 
 
 @compile_once
-def _list_setting_classes(quiz: int, user: int) -> QuerySet[Membership, Any]:
+def _list_setting_classes(quiz: Quiz, user: int | None) -> QuerySet[Membership, Any]:
     own = Membership.objects.agreed().filter(user=user, school_class__quiz_schedules__quiz=quiz)
     return own.order_by().values_list("school_class")
 
@@ -97,7 +98,7 @@ def quiz(request: HttpRequest, name: str) -> HttpResponse:
 @require_safe
 @never_cache
 @use_snapshot()
-def mine(request: HttpRequest) -> HttpResponse:
+def mine(request: LoggedInRequest) -> HttpResponse:
     """All quizzes set for the asker, and the attempts there were."""
     return render(request, "quizzes/mine.html", available_quizzes.of_user(request.user))
 

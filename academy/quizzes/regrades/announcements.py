@@ -3,8 +3,7 @@
 The notice leaves out the rule's reason, which may give the answer away.
 """
 
-from typing import Any
-
+from academy.accounts.models import User
 from academy.quizzes.models import Attempt, QuizSchedule, RegradeRun, State
 from academy.quizzes.models.notices import FULL_MARKS, LEFT_OUT
 from academy.quizzes.models.regrades import IN_FORCE
@@ -18,7 +17,7 @@ TEXTS: dict[str, str] = {
 COUNTS_AGAIN = "This question counts again. Please answer it."
 
 
-def update_notice(schedule: QuizSchedule, version: QuestionVersion, actor: Any) -> None:
+def update_notice(schedule: QuizSchedule, version: QuestionVersion, actor: User) -> None:
     """Call it after a rule about this question was applied or undone."""
     in_force = schedule.rules.filter(question=version.question_id, state__in=IN_FORCE, accepted="")
     text, now = "", policy.now()

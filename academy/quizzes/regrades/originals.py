@@ -1,14 +1,13 @@
 """Writes a class's corrected key into the original question, in the bank or in its lesson."""
 
-from typing import Any
-
 from django.contrib import messages
 from django.db import transaction
-from django.http import HttpRequest
 
+from academy.accounts.models import User
 from academy.quizzes.marking import accepted_answers
 from academy.quizzes.models import RegradeRun
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 from lessons.access import rights
 from lessons.authoring import checklist
 from lessons.content.blocks import options_of
@@ -22,7 +21,7 @@ from lessons.questions import written
 EDITED = "It has been edited since, or you may no longer change it."
 
 
-def locate_original(key: QuestionVersion, user: Any) -> str:
+def locate_original(key: QuestionVersion, user: User) -> str:
     """Names the place where this user can correct it, or is empty. An original that has been
     edited since is not offered, because the class's key would overwrite that edit.
     """
@@ -37,7 +36,7 @@ def locate_original(key: QuestionVersion, user: Any) -> str:
     return ""
 
 
-def correct_and_report(request: HttpRequest, key: QuestionVersion) -> None:
+def correct_and_report(request: LoggedInRequest, key: QuestionVersion) -> None:
     label = key.question.label
     try:
         correct_original(key, request.user)
@@ -47,7 +46,7 @@ def correct_and_report(request: HttpRequest, key: QuestionVersion) -> None:
         messages.success(request, f"Corrected the original of {label} for everybody.")
 
 
-def correct_original(key: QuestionVersion, user: Any) -> None:
+def correct_original(key: QuestionVersion, user: User) -> None:
     """Raises the Refused of the site, or that of the bank."""
     key.question.refresh_from_db()
     if key.corrects is None or not locate_original(key, user):
@@ -61,7 +60,7 @@ def correct_original(key: QuestionVersion, user: Any) -> None:
         publish_in_lesson(key, key.corrects, user)
 
 
-def publish_in_lesson(key: QuestionVersion, original: QuestionVersion, user: Any) -> None:
+def publish_in_lesson(key: QuestionVersion, original: QuestionVersion, user: User) -> None:
     uid, lesson = key.question.uid, key.question.lesson
     assert lesson is not None and lesson.published is not None
     before, block, after = lesson.published.source.partition(f" {uid}\n{original.source}")

@@ -22,6 +22,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Min
 
+from academy.accounts.models import User
 from academy.classes.models import SchoolClass
 from academy.jobs.advisory_lock import try_advisory_lock
 from academy.jobs.models import Job
@@ -330,7 +331,7 @@ def plan(
     question: Question,
     school_class: SchoolClass,
     mode: str,
-    actor: Any,
+    actor: User | None,
     reason: str = "",
     to_version: QuestionVersion | None = None,
     accepted: str = "",
@@ -354,7 +355,7 @@ def plan(
     return run
 
 
-def plan_again(rule: RegradeRun, actor: Any, **changes: Any) -> RegradeRun:
+def plan_again(rule: RegradeRun, actor: User, **changes: Any) -> RegradeRun:
     """The dry run of the same correction with another scope, or of a batch as a rule. Raises
     Refused.
     """
@@ -367,7 +368,7 @@ def plan_again(rule: RegradeRun, actor: Any, **changes: Any) -> RegradeRun:
 
 
 @transaction.atomic
-def apply(pk: int, *, actor: Any, reason: str) -> RegradeRun:
+def apply(pk: int, *, actor: User | None, reason: str) -> RegradeRun:
     """Have it written. The same again for a regrade that is applied. Raises Refused."""
     run, others = held(pk)
     if run.state in (State.APPLYING, State.APPLIED):
@@ -394,7 +395,7 @@ def apply(pk: int, *, actor: Any, reason: str) -> RegradeRun:
 
 
 @transaction.atomic
-def revert(pk: int, *, actor: Any, reason: str) -> RegradeRun:
+def revert(pk: int, *, actor: User, reason: str) -> RegradeRun:
     """Have the former marks restored. The same again for one that is taken back. Raises Refused."""
     run, others = held(pk)
     if run.state == State.REVERTED:

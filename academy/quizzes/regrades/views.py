@@ -16,6 +16,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from academy.accounts.models import User
 from academy.classes.gates import require_instructor_of_open_class
 from academy.classes.models import SchoolClass
 from academy.quizzes.marking import accepted_answers
@@ -35,6 +36,7 @@ from academy.quizzes.regrades.hooks import review_marks
 from academy.quizzes.regrades.modes import FOR_EVERYBODY, METHODS
 from academy.quizzes.regrades.subjects import Subject, find_subject, pick_assessment
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 from lessons.item_bank import question_store
 from lessons.models import QuestionVersion
 from lessons.questions import rendering
@@ -123,11 +125,11 @@ def regrades(request: HttpRequest, pk: int) -> HttpResponse:
 @login_required
 @require_safe
 @never_cache
-def question(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
+def question(request: LoggedInRequest, pk: int, uid: str) -> HttpResponse:
     """A question with its key, how it is corrected, and the regrade that follows."""
     subject = find_subject(request, pk, uid)
     found, held, schedule = subject.school_class, subject.question, subject.schedule
-    user: Any = request.user  # logged in
+    user = request.user
     may_correct = held.lesson is not None and user.is_staff and user.has_perm("lessons.view_lesson")
     wrong = wrong_answers.list_groups(found, held, schedule)
     past = found.regrades.filter(Q(schedule=schedule) | Q(schedule=None), question=held)
@@ -145,7 +147,7 @@ def question(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
-def choose(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
+def choose(request: LoggedInRequest, pk: int, uid: str) -> HttpResponse:
     """All modes side by side; a post makes the dry run of one."""
     subject = find_subject(request, pk, uid)
     found, held, version = subject.school_class, subject.question, subject.version
@@ -190,7 +192,7 @@ def choose(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
 
 @login_required
 @require_POST
-def accept(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
+def accept(request: LoggedInRequest, pk: int, uid: str) -> HttpResponse:
     """Makes the dry run of accepting one of the wrong answers."""
     subject = find_subject(request, pk, uid)
     found, held, schedule = subject.school_class, subject.question, subject.schedule
@@ -217,7 +219,7 @@ def accept(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
 @login_required
 @require_safe
 @never_cache
-def regrade(request: HttpRequest, pk: int, run: int) -> HttpResponse:
+def regrade(request: LoggedInRequest, pk: int, run: int) -> HttpResponse:
     """A dry run, or what was applied, student by student."""
     found = require_instructor_of_open_class(request, pk)
     held = run_of(found, run)
@@ -261,7 +263,7 @@ def is_regrading(school_class: SchoolClass) -> bool:
     return school_class.regrades.filter(Q(state=RegradeRun.State.APPLYING) | undoing).exists()
 
 
-def locate_original(rule: RegradeRun, user: Any) -> str:
+def locate_original(rule: RegradeRun, user: User) -> str:
     """Where the user can correct the question itself, if the rule replaces its key."""
     replaces_key = rule.mode in (RegradeRun.Mode.NEW_KEY, RegradeRun.Mode.BEST_OF)
     is_real = rule.school_class and not rule.school_class.is_sample
@@ -324,7 +326,7 @@ def status(request: HttpRequest, pk: int, run: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def apply(request: HttpRequest, pk: int, run: int) -> HttpResponse:
+def apply(request: LoggedInRequest, pk: int, run: int) -> HttpResponse:
     school_class = require_instructor_of_open_class(request, pk)
     held = run_of(school_class, run)
     shown = request.POST.get("shown", "").split()
@@ -347,7 +349,7 @@ def apply(request: HttpRequest, pk: int, run: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def revert(request: HttpRequest, pk: int, run: int) -> HttpResponse:
+def revert(request: LoggedInRequest, pk: int, run: int) -> HttpResponse:
     school_class = require_instructor_of_open_class(request, pk)
     held = run_of(school_class, run)
     try:
@@ -395,7 +397,7 @@ def correct_key(request: HttpRequest, pk: int, uid: str) -> HttpResponse:
 
 @login_required
 @require_POST
-def change_scope(request: HttpRequest, pk: int, run: int) -> HttpResponse:
+def change_scope(request: LoggedInRequest, pk: int, run: int) -> HttpResponse:
     """Replaces a dry run with one that covers another `version` too, or other `variants`."""
     rule = run_of(require_instructor_of_open_class(request, pk), run)
     try:
@@ -428,7 +430,7 @@ def read_scope(request: HttpRequest, rule: RegradeRun) -> dict[str, Any]:
 
 @login_required
 @require_POST
-def extend(request: HttpRequest, pk: int, run: int) -> HttpResponse:
+def extend(request: LoggedInRequest, pk: int, run: int) -> HttpResponse:
     """Previews the same regrade as a rule of another `assessment`."""
     found = require_instructor_of_open_class(request, pk)
     held = run_of(found, run)

@@ -13,12 +13,14 @@ from django.http import HttpRequest
 from redis.exceptions import RedisError
 
 from academy.accounts import rate_limits
+from academy.accounts.models import User
 from academy.quizzes.attempts import changes, contact, devices, lifecycle, locks
 from academy.quizzes.models import Attempt, QuizSchedule, RoomEvent, State
 from academy.quizzes.models.attempts import NO_DEVICE
 from academy.quizzes.rooms import codes, networks
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 Kind = RoomEvent.Kind
 ENTRIES = (Kind.ADMITTED, Kind.REVOKED, Kind.BEGAN, Kind.MOVED)
@@ -33,7 +35,7 @@ REFUSALS: dict[str, str] = {
 }
 
 
-def enter(request: HttpRequest, schedule: QuizSchedule) -> Attempt:
+def enter(request: LoggedInRequest, schedule: QuizSchedule) -> Attempt:
     """The attempt that this device writes from now on. Raises Refused."""
     device, address = devices.ensure_device(request), networks.read_address(request)
     obstacle = find_obstacle(request, schedule, address)
@@ -53,7 +55,7 @@ def enter(request: HttpRequest, schedule: QuizSchedule) -> Attempt:
     return attempt
 
 
-def find_obstacle(request: HttpRequest, schedule: QuizSchedule, address: str) -> str:
+def find_obstacle(request: LoggedInRequest, schedule: QuizSchedule, address: str) -> str:
     """A key of REFUSALS, or "". A try is counted first, so parallel guesses gain nothing."""
     typed = request.POST.get("code", "").strip()
     if not networks.is_inside(address, schedule.networks):
@@ -80,12 +82,12 @@ def count_try(request: HttpRequest) -> rate_limits.Usage | None:
         return rate_limits.Usage()
 
 
-def is_admitted(schedule: QuizSchedule, user: Any) -> bool:
+def is_admitted(schedule: QuizSchedule, user: User) -> bool:
     entries = schedule.room_events.filter(user=user, kind__in=ENTRIES)
     return entries.values_list("kind", flat=True).last() == Kind.ADMITTED
 
 
-def withdraw_admission(schedule: QuizSchedule, user: Any) -> None:
+def withdraw_admission(schedule: QuizSchedule, user: User) -> None:
     if is_admitted(schedule, user):
         record(schedule, user, Kind.REVOKED)
 
@@ -115,5 +117,5 @@ def move(schedule: QuizSchedule, attempt: Attempt, device: str, address: str) ->
     changes.announce_attempts([held.pk])
 
 
-def record(schedule: QuizSchedule, user: Any, kind: str, **details: Any) -> None:
+def record(schedule: QuizSchedule, user: User, kind: str, **details: Any) -> None:
     schedule.room_events.create(user=user, kind=kind, at=Now(), **details)

@@ -5,14 +5,13 @@ they are in the room. It matches them with nobody on the roster.
 from datetime import datetime, timedelta
 from typing import Any
 
-from django.http import HttpRequest
-
 from academy.classes import join_requests
 from academy.classes.models import SchoolClass
 from academy.quizzes.models import Mode, QuizSchedule
 from academy.quizzes.rooms import codes, entry, networks
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
+from labs.users import LoggedInRequest
 
 EARLY = timedelta(hours=1)  # how long before a sitting its code works
 NEEDS_INSTRUCTOR = "You cannot join with the code of the room. Ask the invigilator to let you in."
@@ -34,7 +33,7 @@ def list_sittings(school_class: SchoolClass) -> list[tuple[QuizSchedule, datetim
     return sittings
 
 
-def let_in(request: HttpRequest, school_class: SchoolClass) -> QuizSchedule:
+def let_in(request: LoggedInRequest, school_class: SchoolClass) -> QuizSchedule:
     """Returns the exam whose code was typed. Raises Refused."""
     usage = entry.count_try(request)
     if usage is None:

@@ -1,11 +1,12 @@
 """Who is writing in a room at this moment. The deadline alone ends it, so it needs no worker."""
 
-from typing import Any, TypedDict
+from typing import Any, TypedDict, cast
 
 from django.db.models import Q, QuerySet
 from django.db.models.functions import JSONObject, Now
 
 from academy.quizzes.models import Attempt, State
+from labs.users import AnyUser
 
 
 class Writing(TypedDict):
@@ -21,11 +22,9 @@ def select_writing() -> QuerySet[Attempt, Any]:
     return running.values_list(JSONObject(user="user", attempt="pk", device="device"), flat=True)
 
 
-def find_writing(user: Any) -> Writing | None:
+def find_writing(user: AnyUser) -> Writing | None:
     if not user.is_authenticated or user.is_guest:
         return None
-    is_loaded = hasattr(user, "writing")
-    found: Writing | None = (
-        user.writing if is_loaded else select_writing().filter(user=user).first()
-    )
-    return found
+    if hasattr(user, "writing"):  # the login has loaded it
+        return cast("Writing | None", user.writing)
+    return select_writing().filter(user=user).first()

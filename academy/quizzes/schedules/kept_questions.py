@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db import transaction
 
+from academy.accounts.models import User
 from academy.classes.access import STAFF
 from academy.classes.models import Membership, SchoolClass
 from academy.quizzes.models import Attempt, AttemptItem, QuizSchedule
@@ -29,7 +30,7 @@ def load_kept_versions(school_class: SchoolClass) -> dict[str, QuestionVersion]:
     return question_store.load_versions(kept, kept) if kept else {}
 
 
-def follows_editor(schedule: QuizSchedule, editor: Any) -> bool:
+def follows_editor(schedule: QuizSchedule, editor: User) -> bool:
     staff = Membership.objects.agreed().filter(
         school_class=schedule.school_class_id, role__in=STAFF
     )
@@ -37,7 +38,7 @@ def follows_editor(schedule: QuizSchedule, editor: Any) -> bool:
 
 
 @transaction.atomic
-def keep_versions(changes: Mapping[str, tuple[int, int]], editor: Any, **signal: Any) -> None:
+def keep_versions(changes: Mapping[str, tuple[int, int]], editor: User, **signal: Any) -> None:
     """Receives `versions_changing`."""
     exams = QuizSchedule.objects.filter(is_homework=False).select_related("quiz")
     affected = [schedule.pk for schedule in exams if changes.keys() & schedule.uids]
@@ -54,7 +55,7 @@ def keep_versions(changes: Mapping[str, tuple[int, int]], editor: Any, **signal:
             QuizSchedule.objects.filter(pk=schedule.pk).update(kept_versions=kept)
 
 
-def keep_slots(quiz: Quiz, slots: list[dict[str, Any]], editor: Any, **signal: Any) -> None:
+def keep_slots(quiz: Quiz, slots: list[dict[str, Any]], editor: User, **signal: Any) -> None:
     """Receives `slots_changing`. A class that follows the edit remembers what it was asked."""
     gone = quiz.uids - Quiz(slots=slots).uids
     for schedule in quiz.schedules.filter(kept_slots__isnull=True).order_by("pk"):

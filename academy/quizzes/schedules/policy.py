@@ -16,6 +16,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 
+from academy.accounts.models import User
 from academy.classes.access import is_somebody
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.quizzes.models import Attempt, PolicyOverride, QuizSchedule
@@ -23,7 +24,9 @@ from academy.quizzes.models.schedules import Aggregate, FixedKeys, Mode, Results
 from academy.quizzes.schedules import late_penalty, placements
 from academy.quizzes.schedules.curves import NO_CURVE, Curve, read_curve
 from academy.quizzes.schedules.placements import USUAL, Placement
+from labs.ids import ClassId, QuizId
 from labs.queries import compile_once, fetch_rows, take_first
+from labs.users import AnyUser
 from lessons.access.snapshots import is_in_snapshot, read_once
 
 ALL = Decimal(1)
@@ -249,18 +252,18 @@ def gives_less(name: str, given: Any, usual: Any) -> bool:
     return given is not None and (usual is None or GENEROUS[name](given, usual) != given)
 
 
-def override_of(schedule: QuizSchedule, user: Any) -> PolicyOverride | None:
-    """The newest one. `user`: the account or its key."""
-    return take_first(_list_newest_override(schedule, getattr(user, "pk", user)))
+def override_of(schedule: QuizSchedule, user: User | int) -> PolicyOverride | None:
+    """The newest one."""
+    return take_first(_list_newest_override(schedule, user))
 
 
 @compile_once
-def _list_newest_override(schedule: QuizSchedule, user: int) -> QuerySet[PolicyOverride]:
+def _list_newest_override(schedule: QuizSchedule, user: User | int) -> QuerySet[PolicyOverride]:
     return PolicyOverride.objects.filter(schedule=schedule, user=user).order_by("-pk")[:1]
 
 
-def for_user(schedule: QuizSchedule, user: Any) -> Policy:
-    user_id = getattr(user, "pk", user)
+def for_user(schedule: QuizSchedule, user: User | int) -> Policy:
+    user_id = user.pk if isinstance(user, User) else user
     if is_in_snapshot():  # the page will ask about the class's other quizzes too
         return of_quizzes([schedule], user_id)[schedule.pk]
     placement, may_have_override = placements.of_user(schedule, user_id)
@@ -309,12 +312,12 @@ def of_students(
     )
 
 
-def list_schedules(user: Any) -> list[QuizSchedule]:
+def list_schedules(user: AnyUser) -> list[QuizSchedule]:
     """The graded work of the open classes in which the user is a student."""
     return list_own_schedules(user.pk) if is_somebody(user) else []
 
 
-def select_schedules(user: Any) -> QuerySet[QuizSchedule]:
+def select_schedules(user: User | int) -> QuerySet[QuizSchedule]:
     enrolments = Membership.objects.agreed().filter(
         user=user, role=Role.STUDENT, school_class__archived_at=None
     )
@@ -337,12 +340,12 @@ def _map_schedules(school_class: int | None) -> dict[int, QuizSchedule]:
 
 
 @compile_once
-def _list_class_schedules(school_class: int) -> QuerySet[QuizSchedule]:
+def _list_class_schedules(school_class: int | None) -> QuerySet[QuizSchedule]:
     return QuizSchedule.objects.filter(school_class=school_class).order_by()
 
 
 @compile_once
-def _list_schedules(quiz: int, school_class: int) -> QuerySet[QuizSchedule]:
+def _list_schedules(quiz: QuizId, school_class: ClassId | None) -> QuerySet[QuizSchedule]:
     return QuizSchedule.objects.filter(quiz=quiz, school_class=school_class).order_by()
 
 

@@ -4,10 +4,10 @@ An author who is not on the staff of a class learns its dates and numbers, but n
 """
 
 from collections.abc import Sequence
-from typing import Any
 
 from django.db.models import Count
 
+from academy.accounts.models import User
 from academy.classes.access import access
 from academy.classes.models import Membership, SchoolClass
 from academy.classes.names import by_last_name
@@ -19,7 +19,7 @@ from lessons.item_bank.quiz_changes import Change
 from lessons.models import Quiz
 
 
-def of(quiz: Quiz, asker: Any = None, change: Change | None = None) -> list[str]:
+def of(quiz: Quiz, asker: User | None = None, change: Change | None = None) -> list[str]:
     """One text for each class that is not archived. Without an `asker` it may end up in a log, so
     it names the class and no students.
     """
@@ -37,7 +37,7 @@ def count_answerers(uids: list[str]) -> dict[str, int]:
     return dict(real.values_list(uid).annotate(people=Count("attempt__user", distinct=True)))
 
 
-def predict_effect(schedule: QuizSchedule, change: Change | None, editor: Any) -> str:
+def predict_effect(schedule: QuizSchedule, change: Change | None, editor: User) -> str:
     """By the rules that `kept_questions` applies when the change is published."""
     if change is None or change.slots is None:
         return ""
@@ -48,7 +48,7 @@ def predict_effect(schedule: QuizSchedule, change: Change | None, editor: Any) -
     return "New attempts get the changes. Attempts that have begun keep their questions and marks."
 
 
-def told(schedule: QuizSchedule, asker: Any) -> str:
+def told(schedule: QuizSchedule, asker: User | None) -> str:
     school_class = schedule.school_class
     teaches = asker is not None and access(asker, school_class).roster
     where = school_class if teaches or asker is None else "a class that you do not teach"

@@ -26,6 +26,7 @@ from academy.quizzes.schedules import kept_questions, policy
 from academy.quizzes.schedules.policy import PARTS, SOLUTIONS, Policy
 from labs.models import Run
 from labs.queries import compile_once, match_any
+from labs.users import AnyUser, require_user
 from lessons.access.rights import may_write
 from lessons.access.snapshots import read_once
 from lessons.course.outlines import may_read_quiz
@@ -47,7 +48,7 @@ ANSWERS_EXAM = "This run answers a question of an exam, so it cannot be shared."
 # --- Questions outside an attempt ---
 
 
-def find_hidden(user: Any, uids: Collection[str]) -> set[str]:
+def find_hidden(user: AnyUser, uids: Collection[str]) -> set[str]:
     """Those of the questions that this user must not be shown now, wherever they turn up."""
     private = _find_private(frozenset(uids)) if uids else []
     return _keep_closed(user, private) | list_being_written(user).intersection(uids)
@@ -64,7 +65,7 @@ def _list_private(uids: list[str]) -> QuerySet[Question, str]:
     return private.values_list("uid", flat=True)
 
 
-def _keep_closed(user: Any, private: Collection[str]) -> set[str]:
+def _keep_closed(user: AnyUser, private: Collection[str]) -> set[str]:
     """Authors see private questions, and so do the staff of a class that sets them, unless they
     study in another that does. Homework stays open to its class if its quiz is made private.
     """
@@ -76,7 +77,7 @@ def _keep_closed(user: Any, private: Collection[str]) -> set[str]:
     return set(private) - (opened - list_examined(user))
 
 
-def list_examined(user: Any) -> set[str]:
+def list_examined(user: AnyUser) -> set[str]:
     """The questions of the exams in the classes in which the user is a student."""
     return {
         uid
@@ -104,7 +105,7 @@ def is_kept_for_exam(question: Question) -> bool:
     return any(question.uid in exam.uids for exam in exams.select_related("quiz"))
 
 
-def list_being_written(user: Any) -> set[str]:
+def list_being_written(user: AnyUser) -> set[str]:
     """The questions of the exams that the user is writing at this moment."""
     running = _list_running(user.pk) if user.pk else ()
     return {uid for slots, kept in running for uid in Quiz(slots=kept or slots).uids}
@@ -122,7 +123,7 @@ def _list_running(user: int) -> QuerySet[Attempt, Any]:
     return running.order_by().values_list("quiz__slots", "quiz__schedules__kept_slots")
 
 
-def list_reviewable(user: Any, questions: list[PublicQuestion]) -> list[PublicQuestion]:
+def list_reviewable(user: AnyUser, questions: list[PublicQuestion]) -> list[PublicQuestion]:
     """A review shows every solution and earns no mark, so it leaves out the fixed keys of the
     student's open homework.
     """
@@ -135,14 +136,14 @@ def list_reviewable(user: Any, questions: list[PublicQuestion]) -> list[PublicQu
     ]
 
 
-def list_open_homework(user: Any, quiz_name: str = "") -> list[QuizSchedule]:
+def list_open_homework(user: AnyUser, quiz_name: str = "") -> list[QuizSchedule]:
     """The homework that has not closed for this student, or only that of one quiz."""
     own = [
         schedule
         for schedule in policy.list_schedules(user)
         if schedule.is_homework and quiz_name in ("", schedule.quiz.name)
     ]
-    rules = policy.of_quizzes(own, user.pk) if own else {}
+    rules = policy.of_quizzes(own, require_user(user).pk) if own else {}
     at = policy.now() if own else None
     return [schedule for schedule in own if at and rules[schedule.pk].takes_work_from(at)]
 
@@ -154,21 +155,21 @@ def is_mere_practice(attempt: Attempt) -> bool:
     )
 
 
-def why_no_practice(user: Any, quiz: Quiz) -> str:
+def why_no_practice(user: AnyUser, quiz: Quiz) -> str:
     """Why this user must not practise this quiz now, or "" if they may. Homework that has opened
     needs no lesson, which may be held back or withdrawn, or no longer have it.
     """
     is_published = quiz.lesson is not None and quiz.is_asked and not quiz.lesson.withdrawn_id
     if not (is_published and may_read_quiz(user, quiz)):
         own = [] if quiz.task else list_open_homework(user, quiz.name)
-        if not any(policy.for_user(one, user).is_open(policy.now()) for one in own):
+        if not any(policy.for_user(one, require_user(user)).is_open(policy.now()) for one in own):
             return NOT_OPEN if is_published else UNPUBLISHED
     if quiz.is_exam and _keep_closed(user, quiz.uids):
         return PRIVATE
     return HAND_IN_FIRST if quiz.uids & list_being_written(user) else ""
 
 
-def why_no_steps(user: Any, question_id: int, variant_id: str) -> str:
+def why_no_steps(user: AnyUser, question_id: int, variant_id: str) -> str:
     """Finals deal practice variants, so practice may show the very one that is being asked."""
     attempts = Attempt.objects.filter(user=user.pk, state=State.IN_PROGRESS)
     asking = attempts.exclude(final_of="", school_class=None).filter(

@@ -6,6 +6,7 @@ from academy.classes import join_requests
 from academy.quizzes.attempts import devices
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.rooms import entry, newcomers
+from labs.users import AnyUser
 
 register = template.Library()
 
@@ -22,6 +23,6 @@ def ask_for_code(
 
 
 @register.inclusion_tag("quizzes/parts/waiting_places.html")
-def show_waiting_places(user: Any) -> dict[str, Any]:
+def show_waiting_places(user: AnyUser) -> dict[str, Any]:
     classes = [request.school_class for request in join_requests.select_own(user)]
     return {"places": [(one, bool(newcomers.list_sittings(one))) for one in classes]}
