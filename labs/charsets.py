@@ -18,10 +18,12 @@ GUESSES = {
     "iso8859-15": "Latin-9",
     "mac-roman": "Mac Roman",
 }
-# Only spreadsheets still offer DOS. With Roman-8 among the candidates, chardet more often settles
-# a tie between the Latin code pages for Windows-1252.
-TABLE_GUESSES = GUESSES | {"cp850": "The old DOS code page 850", "hp-roman8": "HP Roman-8"}
+DOS = {"cp850": "The old DOS code page 850"}  # which only spreadsheets still offer
 VALUE = re.compile(r'[^,;|\t\r\n"]+')
+# chardet takes no hint about the language, and finds none in a short list of names. It misreads
+# about 3 % of small Windows-1252 rosters, and about 1 % if they end with an English sentence.
+SENTENCE = b"\nThese are the names of the students in the class.\n"
+OTHER_SCRIPT = re.compile(rb"\0|[\x80-\xff]{3}")  # or UTF-16, for which that hint would be wrong
 NOT_TEXT = "This line has characters that are not text."
 
 
@@ -48,8 +50,9 @@ def decode(data: bytes, *, prose: bool = False) -> tuple[str, str]:
 
     `prose` says that the file is a document and not a table.
     """
-    guesses = GUESSES if prose else TABLE_GUESSES
-    encoding = detect_encoding(data, [*UNICODE, *guesses])
+    guesses = GUESSES if prose else GUESSES | DOS
+    hint = b"" if prose or OTHER_SCRIPT.search(data) else SENTENCE
+    encoding = detect_encoding(data + hint, [*UNICODE, *guesses])
     if encoding is None:
         raise Undecodable(data.count(b"\n", 0, max(data.find(0), 0)) + 1, NOT_TEXT)
     try:

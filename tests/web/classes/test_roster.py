@@ -413,7 +413,7 @@ def test_the_command_fails_where_nothing_can_be_taken(tmp_path, data):
         tables(tmp_path / "none.csv")
 
 
-@pytest.mark.parametrize("line", ["\x1b[1;31mada\x1b[0m,12", "ada,12.0"])
+@pytest.mark.parametrize("line", ["ada\0\0,12\0", "\x1b[1;31mada\x1b[0m,12", "ada,12.0"])
 def test_the_traces_of_an_export_are_removed(line):
     [row] = roster.read(f"username,student id\n{line}\n").rows
     assert (row.username, row.student_number) == ("ada", "12")
