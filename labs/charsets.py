@@ -21,7 +21,7 @@ GUESSES = {
 DOS = {"cp850": "The old DOS code page 850"}  # which only spreadsheets still offer
 VALUE = re.compile(r'[^,;|\t\r\n"]+')
 # chardet takes no hint about the language, and finds none in a short list of names. It misreads
-# about 3 % of small Windows-1252 rosters, and about 1 % if they end with an English sentence.
+# small Windows-1252 rosters three times as often unless they end with an English sentence.
 SENTENCE = b"\nThese are the names of the students in the class.\n"
 OTHER_SCRIPT = re.compile(rb"\0|[\x80-\xff]{3}")  # or UTF-16, for which that hint would be wrong
 NOT_TEXT = "This line has characters that are not text."

@@ -1,6 +1,7 @@
 """Keys that stand side by side in signatures, so that mypy notices when two are swapped.
 
-A model declares them for its foreign keys, as in `user_id: UserId`.
+Django's foreign keys are plain integers to mypy, so a caller says which one it passes, as in
+`UserId(attempt.user_id)`.
 """
 
 from typing import NewType

@@ -46,7 +46,7 @@ def choose_section(
 @login_required
 @require_safe
 @never_cache
-def show_class(request: HttpRequest, pk: int) -> HttpResponse:
+def show_class(request: LoggedInRequest, pk: int) -> HttpResponse:
     found, may = require_staff(request, pk)
     offered, section = choose_section(request, found)
     progress = standings.load_section(found, section)
@@ -82,7 +82,7 @@ def show_student(request: HttpRequest, pk: int, enrolment: int) -> HttpResponse:
 @login_required
 @require_safe
 @never_cache
-def export(request: HttpRequest, pk: int) -> HttpResponse:
+def export(request: LoggedInRequest, pk: int) -> HttpResponse:
     found, _ = require_staff(request, pk)
     progress = standings.load_section(found, choose_section(request, found)[1])
     if progress is None:

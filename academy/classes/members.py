@@ -26,6 +26,7 @@ from academy.classes.models import (
 from academy.classes.vacancies import Vacancies, identify_line
 from academy.site.refusals import Refused
 from labs import clock
+from labs.ids import UserId
 
 MEMBERS_MAX = 2_500  # of a class
 CLASSES_MAX = 200  # opened by one person and not archived
@@ -205,7 +206,7 @@ def is_removed(school_class: SchoolClass, user: User) -> bool:
 
 def _arrived(membership: Membership) -> None:
     membership.school_class.removals.filter(user=membership.user_id).delete()
-    door.select_request(membership.school_class, membership.user_id).delete()
+    door.select_request(membership.school_class, UserId(membership.user_id)).delete()
     matching.arrived(membership)
 
 
@@ -249,7 +250,7 @@ def leave(membership: Membership, *, removed: bool = False, is_stand_in: bool = 
     check_an_instructor_stays(enrolment)
     if removed and enrolment.agreed_at is not None:
         held.removals.get_or_create(user_id=enrolment.user_id)
-        door.select_request(held, enrolment.user_id).delete()
+        door.select_request(held, UserId(enrolment.user_id)).delete()
     was_student = enrolment.role == Role.STUDENT and enrolment.agreed_at is not None
     is_kept = was_student and (
         not removed or has_work(enrolment) or (not is_stand_in and has_record(enrolment))

@@ -16,7 +16,6 @@ from academy.classes.time_zones import check_name
 from academy.formats.plurals import counted
 from academy.tables.notes import listed
 from labs import clock
-from labs.ids import ClassId, UserId
 from labs.users import User
 
 TIME_FACTOR_MAX = Decimal(5)
@@ -214,8 +213,6 @@ def parse_stays(stays: list[list[str]]) -> list[tuple[datetime, datetime]]:
 
 
 class Membership(RosterDetails):
-    school_class_id: ClassId
-    user_id: UserId
     school_class = models.ForeignKey(
         SchoolClass, on_delete=models.CASCADE, related_name="memberships"
     )

@@ -55,7 +55,7 @@ def save(
 
     if item := workspace.item:
         before = workspace.source
-        saved = lifecycle.save_read(item.attempt_id, workspace.user, item.slot, read)
+        saved = lifecycle.save_read(item.attempt_id, require_user(workspace.user), item.slot, read)
         item.draft = saved.draft
         if before != workspace.exercise.starter.text:  # perhaps typed on the page of the attempt
             keep(workspace, before, Kind.AUTOMATIC)

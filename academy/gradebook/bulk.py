@@ -19,6 +19,7 @@ from academy.gradebook.cell_values import EMPTY, State
 from academy.gradebook.models import Column, GradebookEvent
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
+from labs.ids import ClassId
 
 NOTHING = Decimal(0)
 NEVER = (
@@ -95,7 +96,7 @@ def exempt_student(
     if not reason.strip():
         raise Refused("Give a reason. It is kept with each exemption and the student can read it.")
     school_class = members.lock_open(enrolment.school_class_id)
-    if cell_values.lock_enrolment(enrolment.school_class_id, enrolment.user_id) is None:
+    if cell_values.lock_enrolment(ClassId(school_class.pk), enrolment.user_id) is None:
         raise Refused(f"{enrolment.name} is not a student of this class.")
     cells = grid.load_logged_cells(school_class, enrolment.user)
     events = [

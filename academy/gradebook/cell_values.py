@@ -350,7 +350,7 @@ def record_decision(
             f"{points if points is not None else 'nothing'}."
         )
     with transaction.atomic():
-        if lock_enrolment(column.school_class_id, user.pk) is None:
+        if lock_enrolment(ClassId(column.school_class_id), user.pk) is None:
             raise Refused(f"{user} is not a student of this class.")
         before = evaluate_log(GradebookEvent.objects.filter(column=column, user=user))
         if state == State.LIFTED and before.state not in BY_HAND:
@@ -376,7 +376,7 @@ def record_extension(
     cell's value. Returns None if the student is not enrolled.
     """
     with transaction.atomic():
-        if lock_enrolment(column.school_class_id, user.pk) is None:
+        if lock_enrolment(ClassId(column.school_class_id), user.pk) is None:
             return None
         return GradebookEvent.objects.create(
             school_class_id=column.school_class_id,
@@ -464,7 +464,7 @@ def repost_student(membership: Membership) -> int:
     Marks that came while the student had another role were posted nowhere. Removed columns are
     brought up to date too.
     """
-    enrolment = lock_enrolment(membership.school_class_id, membership.user_id)
+    enrolment = lock_enrolment(ClassId(membership.school_class_id), membership.user_id)
     if enrolment is None:
         return 0
     quizzes = Attempt.objects.filter(

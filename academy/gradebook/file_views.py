@@ -103,7 +103,7 @@ def show_lms_options(request: LoggedInRequest, pk: int) -> HttpResponse:
 @login_required
 @require_http_methods(["GET", "POST"])
 @never_cache
-def import_grades(request: HttpRequest, pk: int) -> HttpResponse:
+def import_grades(request: LoggedInRequest, pk: int) -> HttpResponse:
     """Previews an uploaded file, or applies a preview that the user has confirmed with a reason."""
     school_class = require_instructor_of_open_class(request, pk)
     if request.method != "POST":
@@ -126,7 +126,7 @@ def import_grades(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def apply_import(
-    request: HttpRequest, school_class: SchoolClass, data: bytes, form: ReasonForm
+    request: LoggedInRequest, school_class: SchoolClass, data: bytes, form: ReasonForm
 ) -> HttpResponse | None:
     """None if the file has problems by now. Raises Refused."""
     reason = form.cleaned_data["reason"]
@@ -146,7 +146,7 @@ def set_grades(request: LoggedInRequest, school_class: SchoolClass, plan: Plan, 
 
 
 def render_preview(
-    request: HttpRequest, school_class: SchoolClass, data: bytes, form: ReasonForm
+    request: LoggedInRequest, school_class: SchoolClass, data: bytes, form: ReasonForm
 ) -> HttpResponse:
     plan = csv_files.plan_import(school_class, data)
     if plan.problems:

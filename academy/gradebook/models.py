@@ -15,7 +15,6 @@ from django.db.models import Q
 
 from academy.quizzes.models import Log
 from labs import clock
-from labs.ids import ClassId
 
 COLUMNS_MAX = 100  # of a class
 WEIGHT_MAX = Decimal(1000)
@@ -125,7 +124,6 @@ class Column(models.Model):
     relative to the other columns of its category, or to the other parts of the total.
     """
 
-    school_class_id: ClassId
     school_class = models.ForeignKey(
         "classes.SchoolClass", on_delete=models.PROTECT, related_name="columns"
     )

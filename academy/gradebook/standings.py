@@ -291,7 +291,7 @@ def load_standings(
     enrolments = {student.user_id: student for student in students}
     at, placed, users = policy.now(), placements.of([schedule], enrolments), encode_keys(enrolments)
     overrides = {override.user_id: override for override in _list_overrides(schedule, users)}
-    attempts = _list_attempts(schedule.quiz_id, schedule.school_class_id, users)
+    attempts = _list_attempts(QuizId(schedule.quiz_id), ClassId(schedule.school_class_id), users)
     exposures = Exposures(schedule, attempts, at)
     alike = pick_alike(overrides.values())
     find_rules = cache(partial(policy.of_schedule, schedule))

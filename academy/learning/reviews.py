@@ -51,7 +51,7 @@ class Offer:
         return [known[slug].name for slug in slugs if slug in known]
 
 
-def select_reviews(user: int) -> QuerySet[Attempt]:
+def select_reviews(user: int | None) -> QuerySet[Attempt]:
     return Attempt.objects.filter(user=user, is_review=True, final_of="", page_slot=None)
 
 

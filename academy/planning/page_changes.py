@@ -21,7 +21,7 @@ from lessons.content.page_changes import Comparison, CoursePage, PageChange
 from lessons.models import Lesson
 
 
-def list_uses(number: str, asker: User) -> Iterator[tuple[str, str]]:
+def list_uses(number: str, asker: User | None) -> Iterator[tuple[str, str]]:
     classes = name_classes(asker)
     items = select_items().filter(number=number, plan__school_class__in=classes)
     for name, school_class in items.values_list("name", "plan__school_class"):

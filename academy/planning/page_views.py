@@ -50,7 +50,7 @@ def act_on_page(
     @require_http_methods(["GET", "HEAD", "POST"])
     @never_cache
     @wraps(view)
-    def answer(request: HttpRequest, pk: int) -> HttpResponse:
+    def answer(request: LoggedInRequest, pk: int) -> HttpResponse:
         target = find_target(request, require_instructor_of_open_class(request, pk))
         try:
             return view(request, target)

@@ -230,7 +230,7 @@ def test_an_eventful_exam_ends_with_the_right_grades(open_laptop):
     ines.choose("Set a make-up")
     ines.fill({"Make-up opens": format_time(120), "Reason": "Ill"})
     ines.choose("Grant")
-    ines.sees("The make-up has its own code")
+    expect(ines.page.locator(".messages")).to_contain_text("The make-up has its own code")
     correct_the_key(ines)
     ines.open_part("Results")
     add_the_curve(ines)

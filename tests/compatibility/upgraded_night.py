@@ -28,7 +28,16 @@ from tests.compatibility.upgraded_course import locate_editor
 from tests.compatibility.upgraded_room import replay_run
 from tests.compatibility.upgraded_site import client_of, watch
 from tests.compatibility.upgraded_site import report as report
-from tests.compatibility.upgraded_term import CLASS, get, page, points, table, user, words
+from tests.compatibility.upgraded_term import (
+    CLASS,
+    get,
+    page,
+    points,
+    read_grade_table,
+    table,
+    user,
+    words,
+)
 from tests.login_cases import CODE, INSIDE, compute_code, enter_password, find_ending
 from tests.rule_cases import begin
 

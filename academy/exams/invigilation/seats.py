@@ -157,7 +157,9 @@ def load_seats(schedule: QuizSchedule, students: QuerySet[Membership]) -> list[S
 def add_progress(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
     by_attempt = {seat.attempt.pk: seat for seat in seats.values() if seat.attempt}
     contacts = contact.load_contacts(schedule)
-    rows = _count_answers(schedule.quiz_id, schedule.school_class_id, encode_keys(seats))
+    rows = _count_answers(
+        QuizId(schedule.quiz_id), ClassId(schedule.school_class_id), encode_keys(seats)
+    )
     for pk, size, answered, saved_at in rows:
         if seat := by_attempt.get(pk):
             seat.size, seat.answered, seat.has_heartbeat = size, answered, bool(contacts)
@@ -198,7 +200,8 @@ def add_guesses(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
 
 
 def add_requests(schedule: QuizSchedule, seats: dict[int, Seat]) -> None:
-    for asked in _list_requests(schedule.quiz_id, schedule.school_class_id, encode_keys(seats)):
+    quiz, school_class = QuizId(schedule.quiz_id), ClassId(schedule.school_class_id)
+    for asked in _list_requests(quiz, school_class, encode_keys(seats)):
         seats[asked.user_id].asked.append(asked)
 
 

@@ -29,9 +29,9 @@ def weigh_attempt(attempt: Attempt, percent: Decimal) -> dict[str, Decimal] | No
 @register.inclusion_tag("gradebook/parts/instead.html")
 def show_decision(attempt: Attempt) -> dict[str, Any]:
     """Says so if a grade by hand or an exemption counts in place of the attempts."""
-    if attempt.practice:
+    if attempt.school_class_id is None:
         return {}
-    log = _list_decisions(attempt.school_class_id, attempt.user_id)
+    log = _list_decisions(ClassId(attempt.school_class_id), UserId(attempt.user_id))
     cell = cell_values.evaluate_log(event for event in log if event.quiz_id == attempt.quiz_id)
     return {"cell": cell} if cell.state in cell_values.BY_HAND else {}
 

@@ -63,6 +63,7 @@ def set_exam(school_class_id: int) -> str:
 
     school_class = SchoolClass.objects.get(pk=school_class_id)
     exam = draft_exam(school_class, "Final")
+    assert school_class.created_by
     with transaction.atomic():  # so that no worker deals papers before the runs are there
         quiz = setting.set_exam(exam, school_class.created_by, rules={}).quiz
         prepare_runs(quiz.uids)
@@ -78,6 +79,7 @@ def draft_exam(school_class: SchoolClass, title: str, without: Container[int] = 
 
     parts = [lesson.make_part(lesson.pages) for lesson in scope.list_lessons(school_class)]
     exam = Exam(school_class=school_class, title=title, minutes=90, parts=parts)
+    assert school_class.created_by
     varied = [
         candidate
         for candidate in candidates.list_drawable(exam, school_class.created_by)

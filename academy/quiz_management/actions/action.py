@@ -14,6 +14,7 @@ from academy.gradebook import cautions, cell_values, grade_changes, standings
 from academy.gradebook.standings import Standing
 from academy.quiz_management.forms import ReasonForm
 from academy.site.refusals import Refused
+from labs.ids import ClassId
 
 NO_LONGER = "This is no longer possible, because something has changed. Nothing was done."
 OWN_WORK = "This work is your own. Another member of the staff has to decide about it."
@@ -130,7 +131,7 @@ class Action:
 
     def lift_decision(self, reason: str) -> str:
         decision = self.standing.decision
-        cell_values.lock_enrolment(self.schedule.school_class_id, self.student.pk)
+        cell_values.lock_enrolment(ClassId(self.schedule.school_class_id), self.student.pk)
         if decision is None or not standings.load_decisions(pk=decision.pk):
             raise Refused(NO_LONGER)
         column, state = cell_values.add_schedule(self.schedule), cell_values.State.LIFTED

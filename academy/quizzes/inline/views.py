@@ -17,7 +17,6 @@ from academy.quizzes.inline.questions import PageQuestion, list_questions
 from academy.quizzes.models import AttemptItem
 from academy.quizzes.pages import assignments, feedback, presentation, steps
 from academy.site.refusals import Refused
-from labs.users import ensure_user
 from lessons.content.quiz_display import Display
 from lessons.course.outlines import may_read_quiz
 from lessons.item_bank import quiz_places

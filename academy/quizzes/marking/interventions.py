@@ -20,6 +20,7 @@ from academy.quizzes.marking import judges, marks, rubric_versions
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, State
 from academy.site.refusals import Refused
 from labs import clock
+from labs.ids import UserId
 from lessons.item_bank import question_store
 from lessons.questions.model import Mark
 
@@ -126,7 +127,7 @@ def restore(pk: uuid.UUID, *, actor: User, reason: str) -> None:
         if attempt.state != State.VOIDED:
             raise Refused("This attempt already counts.")
         if attempt.school_class:  # or two versions could be restored at the same moment
-            locks.lock_enrolment(attempt.school_class, attempt.user_id)
+            locks.lock_enrolment(attempt.school_class, UserId(attempt.user_id))
         others = [other for other in continuations.list_versions(attempt) if other != attempt]
         if current := continuations.find_current(others):
             raise Refused(f"It was reopened, and attempt {current.number} counts in its place.")

@@ -26,6 +26,7 @@ from academy.quizzes.marking import interventions
 from academy.quizzes.models import Attempt, AttemptItem, State
 from academy.quizzes.schedules import policy
 from academy.site.refusals import Refused
+from labs.ids import UserId
 
 REOPENED = "reopened an attempt"
 UNDONE = "went back to the earlier attempt"
@@ -76,7 +77,7 @@ def continue_attempt(
     interventions.tell(ended, did, reason)
     ended.state = State.VOIDED
     ended.save(update_fields=["state"])
-    locks.lock_enrolment(ended.school_class, ended.user_id)
+    locks.lock_enrolment(ended.school_class, UserId(ended.user_id))
     try:
         made = continuation(ended, time)
     except IntegrityError as error:

@@ -16,7 +16,6 @@ from django.db.models import Q
 
 from academy.quizzes.models.regrades import RegradeRun
 from labs import clock
-from labs.ids import ClassId, QuizId, UserId
 from lessons.questions.model import VARIANT
 
 # The two ways in which `Attempt.grading_error` can begin; see `marking.lab_faults`.
@@ -81,9 +80,6 @@ class Attempt(models.Model):
     A review is practice with questions from several quizzes. Its `quiz` is that of the first.
     """
 
-    quiz_id: QuizId
-    school_class_id: ClassId | None
-    user_id: UserId
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     quiz = models.ForeignKey("lessons.Quiz", on_delete=models.PROTECT, related_name="attempts")
     school_class = models.ForeignKey(

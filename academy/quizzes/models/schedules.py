@@ -9,7 +9,6 @@ from django.db import models
 from django.db.models import F, Q
 
 from labs import clock
-from labs.ids import ClassId, QuizId
 
 GRACE_S = 15
 TIME_LIMIT_S_MAX = 24 * 3600
@@ -48,8 +47,6 @@ class FixedKeys(models.IntegerChoices):
 class QuizSchedule(models.Model):
     """A class's homework or exam. Moments are in UTC, and an empty one means no limit."""
 
-    quiz_id: QuizId
-    school_class_id: ClassId
     quiz = models.ForeignKey("lessons.Quiz", on_delete=models.PROTECT, related_name="schedules")
     school_class = models.ForeignKey(
         "classes.SchoolClass", on_delete=models.PROTECT, related_name="quiz_schedules"

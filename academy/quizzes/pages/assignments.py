@@ -13,6 +13,7 @@ from academy.quizzes.homework import jobs
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.pages import available_quizzes
 from academy.quizzes.pages.available_quizzes import Offer
+from labs.users import require_user
 from lessons.content.route_lines import Line
 from lessons.item_bank.task_quizzes import name_quiz
 from lessons.models import Quiz
@@ -33,8 +34,9 @@ def list_offers(request: HttpRequest, quiz_name: str) -> list[Offer]:
     schedules = list_schedules(request, quiz_name)
     if not schedules:
         return []
-    own = available_quizzes.attempts_of(request.user, quiz__name=quiz_name, is_review=False)
-    offers = available_quizzes.list_offers(request.user, schedules, own)
+    user = require_user(request.user)
+    own = available_quizzes.attempts_of(user, quiz__name=quiz_name, is_review=False)
+    offers = available_quizzes.list_offers(user, schedules, own)
     return sorted(offers, key=lambda one: bool(one.refused))
 
 

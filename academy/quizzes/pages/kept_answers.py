@@ -28,7 +28,7 @@ class KeptAnswers:
 def find(attempt: Attempt) -> KeptAnswers:
     if attempt.school_class_id is None:
         return KeptAnswers()
-    kept = _list_kept(attempt.user_id, attempt.quiz_id, attempt.seed)
+    kept = _list_kept(UserId(attempt.user_id), QuizId(attempt.quiz_id), attempt.seed)
     has_displaced = attempt.is_over and any(kind == Kind.ASIDE for _, kind in kept)
     schedule = policy.schedule_of(attempt) if has_displaced else None
     waiting = displaced_answers.find(schedule, [attempt]) if schedule else []

@@ -1,6 +1,6 @@
 """Quizzes for students: what there is, and beginning one."""
 
-from typing import Any
+from typing import Any, cast
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -21,7 +21,7 @@ from academy.quizzes.preparation import demand
 from academy.quizzes.schedules import layouts
 from academy.site.refusals import Refused
 from labs.queries import compile_once, take_first
-from labs.users import AnyUser, LoggedInRequest, ensure_user
+from labs.users import AnyUser, LoggedInRequest
 from lessons.access.rights import may_write
 from lessons.access.snapshots import use_snapshot
 from lessons.course.outlines import may_read_quiz
@@ -120,7 +120,7 @@ def begin(request: HttpRequest, name: str) -> HttpResponse:
         school_class = get_object_or_404(
             SchoolClass, pk=whole(request.POST["class"]), memberships__user=request.user
         )
-    if response := door.take_code(request, found, school_class):
+    if response := door.take_code(cast(LoggedInRequest, request), found, school_class):
         return response
     user = ensure_user(request)
     try:

@@ -17,7 +17,7 @@ TEXTS: dict[str, str] = {
 COUNTS_AGAIN = "This question counts again. Please answer it."
 
 
-def update_notice(schedule: QuizSchedule, version: QuestionVersion, actor: User) -> None:
+def update_notice(schedule: QuizSchedule, version: QuestionVersion, actor: User | None) -> None:
     """Call it after a rule about this question was applied or undone."""
     in_force = schedule.rules.filter(question=version.question_id, state__in=IN_FORCE, accepted="")
     text, now = "", policy.now()

@@ -30,7 +30,7 @@ def load_kept_versions(school_class: SchoolClass) -> dict[str, QuestionVersion]:
     return question_store.load_versions(kept, kept) if kept else {}
 
 
-def follows_editor(schedule: QuizSchedule, editor: User) -> bool:
+def follows_editor(schedule: QuizSchedule, editor: User | None) -> bool:
     staff = Membership.objects.agreed().filter(
         school_class=schedule.school_class_id, role__in=STAFF
     )

@@ -331,7 +331,9 @@ list_own_schedules = read_once(compile_once(select_schedules))
 def schedule_of(attempt: Attempt) -> QuizSchedule | None:
     if is_in_snapshot():
         return _map_schedules(attempt.school_class_id).get(attempt.quiz_id)
-    return take_first(_list_schedules(attempt.quiz_id, attempt.school_class_id))
+    if attempt.school_class_id is None:
+        return None
+    return take_first(_list_schedules(QuizId(attempt.quiz_id), ClassId(attempt.school_class_id)))
 
 
 @read_once

@@ -37,7 +37,7 @@ def count_answerers(uids: list[str]) -> dict[str, int]:
     return dict(real.values_list(uid).annotate(people=Count("attempt__user", distinct=True)))
 
 
-def predict_effect(schedule: QuizSchedule, change: Change | None, editor: User) -> str:
+def predict_effect(schedule: QuizSchedule, change: Change | None, editor: User | None) -> str:
     """By the rules that `kept_questions` applies when the change is published."""
     if change is None or change.slots is None:
         return ""

@@ -31,7 +31,7 @@ from lessons.content import privacy
 from lessons.content.route_lines import Line
 from lessons.publishing import revisions
 from tests import rule_cases
-from tests.clock import travel_logged_in
+from tests.clock import travel
 from tests.grade_cases import add_marked_column, mark
 from tests.job_cases import work_off
 from tests.quiz_source import VOTES, quiz_of
@@ -114,7 +114,8 @@ def draw_pair(rng, name, first_week, away_week=-1):
 
 def press_default(client, address, selector):
     """Sends the first such form as it stands, with its first button. False if there is none."""
-    form = BeautifulSoup(client.get(address).text, "html.parser").select_one(selector)
+    assert (page := client.get(address)).status_code == 200, address
+    form = BeautifulSoup(page.text, "html.parser").select_one(selector)
     if form is None:
         return False
     fields = {}
@@ -131,12 +132,17 @@ class Term:
     def __init__(self, school, instructor, person, as_user, rng):
         self.school, self.instructor, self.rng = school, instructor, rng
         self.person, self.as_user = person, as_user
-        self.ines, self.users, self.attempts = as_user(instructor), {}, {}
+        self.users, self.attempts = {}, {}
         categories.add_defaults(school)
+
+    @property
+    def ines(self):
+        """A new session, because the other class's weeks outlast any."""
+        return self.as_user(self.instructor)
 
     def wait(self, minutes):
         self.mark_what_has_ended()
-        travel_logged_in(self.ines, timedelta(minutes=minutes))
+        travel(timedelta(minutes=minutes))
 
     def mark_what_has_ended(self):
         tasks.end_attempts()

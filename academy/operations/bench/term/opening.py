@@ -78,6 +78,7 @@ def set_exam(school_class: SchoolClass, week: TermWeek) -> None:
     simulated = set(variant_stock.select_simulated().values_list("pk", flat=True))
     opens_at = week.starts_at + timedelta(days=4, hours=10)
     closes_at = opens_at + timedelta(hours=2)
+    assert school_class.created_by
     setting.set_exam(
         draft_exam(school_class, EXAM, without=simulated),
         school_class.created_by,

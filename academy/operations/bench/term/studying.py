@@ -45,6 +45,7 @@ def study(term: Term, user: User, number: int, *, is_behind: bool) -> None:
         for column in school_class.columns.filter(schedule=None)
     ]
     held = bulk.lock_class(school_class.pk)
+    assert school_class.created_by
     bulk.override_cells(held, marks, actor=school_class.created_by, reason="Marked by hand")
     correspond(term, user)
 
