@@ -225,6 +225,11 @@ def unknown(school_class: SchoolClass) -> QuerySet[Membership]:
     )
 
 
+def awaits_match(school_class: SchoolClass, user: User) -> bool:
+    """Whether one of the roster's open lines could still turn out to be this student's."""
+    return waiting(school_class).exists() and unknown(school_class).filter(user=user).exists()
+
+
 def list_unconfirmed_usernames(school_class: SchoolClass) -> set[str]:
     """The lower-case user names that both a member and an open line have, until staff decide."""
     lines = waiting(school_class).annotate(login=Lower("username"))

@@ -88,3 +88,11 @@ def fill_in(enrolment: Membership, source: RosterDetails) -> None:
 def exported(person: RosterDetails) -> list[str]:
     """The cells under the headings `EXPORTED`."""
     return [person.student_number, *person.first_and_last, person.section_name]
+
+
+def map_logins(school_class: SchoolClass) -> dict[int | None, str]:
+    """The user names by which the school knows the members, which their accounts need not have."""
+    lines = school_class.invitations.exclude(used_by=None).exclude(username="")
+    return {
+        line.used_by_id: line.username for line in lines if line.username != line.student_number
+    }

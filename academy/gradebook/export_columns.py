@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from academy.classes import member_details
+from academy.classes.models import SchoolClass
 from academy.gradebook import grid, numbers
 from academy.gradebook.cell_values import format_exact
 from academy.gradebook.grid import Grid, Row
@@ -112,13 +113,7 @@ GRADES = [
         is_wanted=lambda grades: any(row.enrolment.dropped_at for row in grades.rows),
     ),
 ]
-FINAL_GRADES = [  # without the reasons, because they can be private
-    *DETAILS,
-    USERNAME,
-    NAME,
-    *FINAL,
-    Block("status", lambda row: [row.final.status if row.final else "not finalised"]),
-]
+STATUS = Block("status", lambda row: [row.final.status if row.final else "not finalised"])
 
 
 def build_table(grades: Grid, *, emails: bool = True) -> Table:
@@ -126,10 +121,21 @@ def build_table(grades: Grid, *, emails: bool = True) -> Table:
     return fill_blocks(blocks, grades, grades.rows)
 
 
-def build_final_table(grades: Grid) -> Table:
-    """The table to hand in."""
+def build_final_table(school_class: SchoolClass, grades: Grid) -> Table:
+    """The table to hand in. It has the roster's user names, because an account can have a
+    classmate's, and no reasons, because they can be private.
+    """
+    logins = member_details.map_logins(school_class)
+    taken = {name.lower() for name in school_class.invitations.values_list("username", flat=True)}
+
+    def read_login(row: Row) -> list[Cell]:
+        own = row.enrolment.user.username
+        return [logins.get(row.enrolment.pk, "" if own.lower() in taken else own)]
+
     rows = [row for row in grades.rows if row.final or not row.enrolment.dropped_at]
-    return fill_blocks(FINAL_GRADES, grades, rows)
+    return fill_blocks(
+        [*DETAILS, Block("username", read_login), NAME, *FINAL, STATUS], grades, rows
+    )
 
 
 def fill_blocks(blocks: Sequence[Block], grades: Grid, rows: Sequence[Row]) -> Table:

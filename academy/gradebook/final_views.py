@@ -181,4 +181,4 @@ def export_final_grades(request: HttpRequest, pk: int) -> HttpResponse:
         raise Http404("The grades of this class are not final yet.")
     record(school_class, "exported the final grades")
     name = f"{school_class.file_name}-final-grades"
-    return download(request, name, *export_columns.build_final_table(table))
+    return download(request, name, *export_columns.build_final_table(school_class, table))

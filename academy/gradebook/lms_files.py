@@ -29,7 +29,7 @@ from decimal import Decimal
 from itertools import chain, count
 from typing import NamedTuple
 
-from academy.classes import matching, names
+from academy.classes import matching, member_details, names
 from academy.classes.models import Invitation, Membership, SchoolClass
 from academy.gradebook import cell_values, final_grades, numbers
 from academy.gradebook.export_columns import Table
@@ -171,10 +171,7 @@ def identify_students(
     school_class: SchoolClass, rows: Sequence[Row], *, emails: bool
 ) -> list[Line]:
     """An identifier that two students share, such as a placeholder, identifies neither."""
-    listed = school_class.invitations.exclude(used_by=None).exclude(username="")
-    logins = {
-        line.used_by_id: line.username for line in listed if line.username != line.student_number
-    }
+    logins = member_details.map_logins(school_class)
     known = {
         enrolment.pk: (
             enrolment.student_number,

@@ -10,6 +10,7 @@ from academy.classes.models import Membership
 from academy.grants.missed_work import list_late_joiners
 from academy.grants.rights import may_grant
 from academy.planning.terms import Term
+from academy.quiz_management.scheduling import is_different
 from academy.quizzes.models import QuizSchedule
 
 register = template.Library()
@@ -29,6 +30,12 @@ def link_to_grant(
     query = {"for": schedule.pk if schedule else "", "next": request.path}
     url = reverse("grants:student", args=[school_class.pk, student.pk], query=query)
     return format_html('<a class="{}" href="{}">Grant an exception</a>', style, url)
+
+
+@register.inclusion_tag("grants/granted.html")
+def show_granted(student: Membership, schedule: QuizSchedule) -> dict[str, Any]:
+    newest = schedule.overrides.filter(user=student.user_id).order_by("pk").last()
+    return {"class": schedule.school_class, "override": newest if is_different(newest) else None}
 
 
 @register.inclusion_tag("grants/late_joiners.html")

@@ -22,7 +22,7 @@ def export_records(school_class: SchoolClass) -> bytes:
         "grades.csv": export_columns.build_table(grades),
     }
     if grades.is_final:
-        tables["final-grades.csv"] = export_columns.build_final_table(grades)
+        tables["final-grades.csv"] = export_columns.build_final_table(school_class, grades)
     with ZipFile(file := BytesIO(), "w", ZIP_DEFLATED) as archive:
         for name, table in tables.items():
             archive.writestr(name, with_commas(*table))

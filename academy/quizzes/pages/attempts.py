@@ -19,6 +19,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRedirect
 
+from academy.classes import matching
 from academy.classes.access import is_somebody
 from academy.quizzes.attempts import devices, endings, lifecycle, prerendering, refusals
 from academy.quizzes.attempts.lifecycle import Sent
@@ -36,6 +37,8 @@ from lessons.item_bank import quiz_places
 
 NOT_YOURS = "This attempt does not exist, or it is not yours."
 SAVED = "Your answers are saved. You can continue the attempt."
+OUTAGE = "The site was down during your attempt, and your instructor can give you that time back."
+UNMATCHED = "If you are owed extra time, your instructor can give it by finding you on the roster."
 REOPENING_AWAITED_FOR = timedelta(hours=1)
 CONFIRM = "confirm"  # in the attempt's address: ask whether to submit in spite of doubts
 EVENT_ID = re.compile(r"[0-9a-f]{8}(?:-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
@@ -162,18 +165,22 @@ def describe_ending(found: Attempt) -> dict[str, Any]:
         "late": (late := find_late_slots(found) if found.has_timed_out else []),
         "is_late_declined": bool(late) and late_answers.is_declined(found),
         "kept": kept_answers.find(found),
-        "may_get_time": may_get_time_back(found),
+        "why_more_time": explain_more_time(found),
         "answered": sum(line["answered"] for line in receipt.lines) if receipt else 0,
     }
 
 
-def may_get_time_back(found: Attempt) -> bool:
-    """Whether its time ran out a short while ago, after an outage had taken some of it."""
+def explain_more_time(found: Attempt) -> str:
+    """Why an attempt whose time ran out a short while ago may still get more, if it may."""
     end = found.submitted_at
     if not found.has_timed_out or end is None or policy.now() - end > REOPENING_AWAITED_FOR:
-        return False
+        return ""
     since = found.made_up_until or found.started_at
-    return Outage.objects.filter(start__lt=end, end__gt=since).exists()
+    if Outage.objects.filter(start__lt=end, end__gt=since).exists():
+        return OUTAGE
+    if found.school_class and matching.awaits_match(found.school_class, found.user):
+        return UNMATCHED
+    return ""
 
 
 def describe_result(found: Attempt) -> dict[str, Any]:
@@ -203,7 +210,7 @@ def status(request: HttpRequest, pk: uuid.UUID) -> HttpResponse:
     """
     found = own(request, pk)
     if "reopened" in request.GET:  # the page of the result waits for time that is given back
-        refresh = {} if may_get_time_back(found) else {"HX-Refresh": "true"}
+        refresh = {} if explain_more_time(found) else {"HX-Refresh": "true"}
         return HttpResponse(status=204, headers=refresh)
     waits = presentation.waits(found)
     response = render(request, "quizzes/parts/status.html", {"attempt": found, "waits": waits})

@@ -37,7 +37,7 @@ def keep_dates(
             before = policy.of_schedule(schedule, override, placement)
             after = policy.of_schedule(schedule, override, move(placement, schedule, section))
             is_writing = (schedule.quiz_id, user) in writing
-            if must_keep(before, after, enrolment.joined_at, now, is_writing=is_writing):
+            if must_keep(before, after, enrolment, now, is_writing=is_writing):
                 pin_dates(schedule, user, before, after, override)
 
 
@@ -49,15 +49,17 @@ def move(placement: Placement, schedule: QuizSchedule, section: Section | None) 
 
 
 def must_keep(
-    before: Policy, after: Policy, joined_at: datetime, now: datetime, *, is_writing: bool
+    before: Policy, after: Policy, enrolment: Membership, now: datetime, *, is_writing: bool
 ) -> bool:
-    """A date from before the student joined is not held against them, so it needs no keeping."""
+    """A date from before the student joined is not held against them, so it needs no keeping.
+    Nor does a closing that they got only because they had no section yet.
+    """
 
     def has_passed(at: datetime | None) -> bool:
-        return at is not None and joined_at < at <= now
+        return at is not None and enrolment.joined_at < at <= now
 
     if not before.goes_on(now):
-        return has_passed(before.closes_at) and after.goes_on(now)
+        return bool(enrolment.section_id) and has_passed(before.closes_at) and after.goes_on(now)
     return any(
         policy.gives_less(name, getattr(after, name), getattr(before, name))
         and (is_writing or has_passed(getattr(after, name)))

@@ -153,6 +153,15 @@ def test_a_move_to_a_section_that_has_closed_makes_no_zero(school, ines, alice):
     assert begin(exam, alice).deadline_at == exam.closes_at
 
 
+def test_a_first_section_gives_its_dates_even_after_the_class_has_closed(school, ines, alice):
+    exam = set_closing(school, 1)
+    morning = add_section(exam, 5)
+    travel(2 * HOUR)
+    move(ines, school, alice, morning)
+    assert read_cells(school, alice) == [None]
+    assert begin(exam, alice).deadline_at == morning.quiz_dates.get().closes_at
+
+
 @pytest.mark.parametrize("hours", [1, 3])
 def test_a_move_takes_no_time_from_an_attempt(school, ines, alice, hours):
     exam = set_closing(school, 5)

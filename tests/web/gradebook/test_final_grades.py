@@ -12,7 +12,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from academy.audit.models import Entry
-from academy.classes import members
+from academy.classes import matching, members
 from academy.classes.models import JoinMethod, Membership, Role
 from academy.exams.forms import SetForm
 from academy.exams.models import Exam
@@ -275,6 +275,13 @@ def test_the_student_and_every_export_have_the_same_number(
     assert read_file(ines, school, "grades.csv?as=canvas")[1]["Final grade"] == "70"
     assert read_file(ines, school, "grades.csv?as=moodle")[0]["Course total (Percentage)"] == "70"
     assert csv_files.plan_import(school, ines.get(locate(school, "grades.csv")).content).notes == []
+
+
+def test_no_final_grade_leaves_under_a_classmates_user_name(ines, school, skipped, alice, bob):
+    ines.post(find_confirmation(ines, school))
+    line = school.invitations.create(username="bob")
+    matching.confirm(line, alice.memberships.get())
+    assert [row["username"] for row in read_file(ines, school)] == ["bob", ""]
 
 
 @pytest.mark.quick

@@ -217,6 +217,18 @@ def test_extra_time_reaches_an_attempt_that_has_ended(exam, line, attempt, ines,
     assert "Writing" in row and " 22 min" in row
 
 
+def test_the_receipt_returns_to_the_exam_after_a_late_match(
+    exam, line, attempt, laptop, ines, alice
+):
+    travel(46 * MINUTE)
+    tasks.end_attempts()
+    poll = f"/attempts/{attempt.pk}/status/?reopened"
+    assert poll in laptop.get(f"/attempts/{attempt.pk}/").text
+    assert "HX-Refresh" not in laptop.get(poll)
+    act(ines, exam, alice, "match", line=line.pk, reopen="on")
+    assert "HX-Refresh" in laptop.get(poll, headers={"HX-Request": "true"})
+
+
 def test_only_an_instructor_decides_a_match(exam, line, ines, as_user, alice, bob):
     bob.memberships.update(role=Role.ASSISTANT)
     assert act(as_user(bob), exam, alice, "match", line=line.pk).status_code == 403

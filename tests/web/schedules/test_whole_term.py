@@ -114,7 +114,8 @@ def draw_pair(rng, name, first_week, away_week=-1):
 
 def press_default(client, address, selector):
     """Sends the first such form as it stands, with its first button. False if there is none."""
-    assert (page := client.get(address)).status_code == 200, address
+    page = client.get(address)
+    assert page.status_code == 200, address
     form = BeautifulSoup(page.text, "html.parser").select_one(selector)
     if form is None:
         return False
