@@ -21,7 +21,7 @@ from academy.accounts import guests, redirects
 from academy.accounts.models import User
 from labs.users import LoggedInRequest
 
-View = Callable[[HttpRequest], HttpResponse]
+type View = Callable[[HttpRequest], HttpResponse]
 GUEST = "guest_to_adopt"
 PROGRESS, UNDECIDED, DECLINED = "visitor_progress", "undecided", "declined"  # a key and its values
 STEPS_OF_A_LOGIN, ACCOUNT_PAGES = ("/accounts/", "/lti/"), "/accounts/data/"

@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from academy.accounts import policy, redirects
 from academy.accounts.policy import Hold
 
-View = Callable[[HttpRequest], HttpResponse]
+type View = Callable[[HttpRequest], HttpResponse]
 OTHER_LOGINS = (
     "/accounts/link/",
     "/accounts/sso/login/",

@@ -30,7 +30,7 @@ from academy.accounts.views import ASKED_TO_STAY, step_aside
 from academy.brand.memory import get_site_name
 from labs.users import LoggedInRequest, require_user
 
-View = Callable[[HttpRequest], HttpResponse]
+type View = Callable[[HttpRequest], HttpResponse]
 WRONG_CODE = "This code is wrong or has been used. Wait for your app's next code, and try again."
 TOO_MANY_CODES = "Too many wrong codes. Wait five minutes and try again."
 

@@ -31,7 +31,7 @@ from lessons.questions.model import Question
 from lessons.questions.value_answers import LINE
 
 WORDS_MAX = 200
-Count = Callable[[Sequence[Answer]], Total | None]  # a question without a total is left out
+type Count = Callable[[Sequence[Answer]], Total | None]  # a question without a total is left out
 
 # Each student's first attempt at each quiz. In practice an answer can be checked and then changed,
 # and the one that was checked first says what the student believed. Of several variants, only the
@@ -158,7 +158,7 @@ def find_present_key(shape: Shape, key: str, question: str, choice: str) -> str:
 
 
 # By the quiz's name and the question's version: whether each answer was wrong, and its JSON.
-Answers = Mapping[tuple[str, int], Sequence[tuple[bool, str]]]
+type Answers = Mapping[tuple[str, int], Sequence[tuple[bool, str]]]
 
 
 def map_quizzes(entries: Sequence[Entry], shapes: Mapping[str, Shape]) -> dict[str, Entry]:

@@ -18,7 +18,7 @@ from labs.exercises.definition import Exercise
 from labs.users import AnyUser
 from lessons.access.rights import may_write
 
-View = Callable[..., HttpResponse]
+type View = Callable[..., HttpResponse]
 
 
 def exercise_or_404(slug: str) -> Exercise:

@@ -25,7 +25,7 @@ from academy.gradebook.standings import ClassStandings, Status
 from academy.quizzes.models import Mode, QuizSchedule, State
 from academy.quizzes.schedules import policy
 
-Place = tuple[int, int]  # user, column
+type Place = tuple[int, int]  # user, column
 
 
 class Cause(StrEnum):
@@ -46,7 +46,7 @@ class Cause(StrEnum):
 
 
 RETRIES = (Cause.UNMARKED_RETRY, Cause.RETRY_IN_PROGRESS)
-Finding = tuple[Place, Cause, datetime | None]  # with the time since which it has been so
+type Finding = tuple[Place, Cause, datetime | None]  # with the time since which it has been so
 
 
 class CellStates:

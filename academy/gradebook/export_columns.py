@@ -12,7 +12,7 @@ from academy.gradebook.grid import Grid, Row
 from academy.gradebook.models import Column
 from academy.tables.downloads import Cell, Share
 
-Table = tuple[list[str], list[list[Cell]]]  # the headings and the rows
+type Table = tuple[list[str], list[list[Cell]]]  # the headings and the rows
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,7 +21,7 @@ STEP = re.compile(
 )
 EXAMPLE = "A 90\nB 80\nC 70\nD 60\nF 0"
 
-Scale = Sequence[LetterGrade]  # the highest first
+type Scale = Sequence[LetterGrade]  # the highest first
 
 
 def find_step(scale: Scale, total: Decimal | None) -> LetterGrade | None:

@@ -22,7 +22,7 @@ from academy.tables.notes import listed
 from labs import clock
 
 UNDECIDED = (RegradeRun.State.DRAFT, RegradeRun.State.PREVIEWED, RegradeRun.State.APPLYING)
-ByColumn = dict[Column, list[Standing]]
+type ByColumn = dict[Column, list[Standing]]
 
 
 class Link(NamedTuple):

@@ -19,7 +19,7 @@ from academy.quizzes.regrades import corrections
 from academy.quizzes.schedules.curves import read_curve
 
 PAPER = "paper"
-Score = Sequence[str]
+type Score = Sequence[str]
 
 
 def load_scores(

@@ -25,7 +25,7 @@ from academy.quizzes.marking.marks import ComingMarks
 from academy.quizzes.models import Attempt
 from academy.quizzes.schedules import policy
 
-Marks = Mapping[uuid.UUID, list[marks.Graded]]  # by attempt
+type Marks = Mapping[uuid.UUID, list[marks.Graded]]  # by attempt
 # No regrade settles these.
 OUTRANKING = (Cause.EXEMPTION_ASKED, Cause.HIDDEN_WORK, Cause.RETRY_IN_PROGRESS)
 

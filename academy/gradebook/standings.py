@@ -43,7 +43,7 @@ from labs.queries import compile_once, match_any
 from lessons.access.snapshots import read_once
 
 EXEMPT = GradebookEvent.State.EXEMPT
-WorkId = tuple[int, int]  # the ids of a schedule and a user
+type WorkId = tuple[int, int]  # the ids of a schedule and a user
 PERSONAL = (
     "id",
     "user_id",

@@ -7,7 +7,7 @@ from lessons.content.pages import Page
 from lessons.course.outlines import load_shape
 from lessons.models import Lesson
 
-StoredPage = tuple[Lesson, Page]  # a page that a class has added is stored in another lesson
+type StoredPage = tuple[Lesson, Page]  # a page that a class has added is stored in another lesson
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

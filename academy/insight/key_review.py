@@ -39,7 +39,7 @@ LUCK = 0.03  # chance of the right answer without knowing it, and of a wrong one
 EVENNESS = 3.0  # of wrong answers, as if each had been given so often before
 UNSEEN = (0, 0)  # wrong answers that nobody gave
 
-Levels = list[int]  # students in each
+type Levels = list[int]  # students in each
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -33,7 +33,7 @@ DIGITS = 50
 PLACES = 9  # decimals of a mark that count
 N_MIN = 10  # students; with fewer, pages show nothing but how many there were
 
-Marks = Sequence[Decimal | None]  # of one item, a place for each student; None: was not asked
+type Marks = Sequence[Decimal | None]  # of one item, a place for each student; None: was not asked
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -33,7 +33,7 @@ from lessons.routes.steps import Step
 ALWAYS = datetime.min.replace(tzinfo=UTC)  # when a goal without any part was reached
 NEVER = datetime.max.replace(tzinfo=UTC)
 # By user, in seconds since the epoch, because a class has too many times to make datetimes of them.
-Seconds = Mapping[int, float]
+type Seconds = Mapping[int, float]
 NOBODY: Seconds = {}
 # Review brings a wrong answer back, but never a challenge, so practice needs one of these items.
 IS_CHALLENGE = Q(question_version__question__type="challenge")

@@ -28,7 +28,7 @@ from lessons.content.sections import plain
 from lessons.content.text import Prose
 from lessons.models import QuestionVersion
 
-Pool = tuple[QuestionVersion, ...]
+type Pool = tuple[QuestionVersion, ...]
 HEADINGS = {"h1", "h2", "h3", "h4"}
 TEMPLATES = {"table": "text", "diagram": "picture"}
 SPOKEN = {"paragraph", "aside"}

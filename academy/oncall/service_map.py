@@ -22,7 +22,7 @@ from labs.studio.incidents.monitoring import STUCK_MINUTES
 COLUMNS, GAPS, EDGES = (60, 180, 300), (120, 240), (1, 359)
 TOP, ROW_HEIGHT = 30, 90
 HALF_WIDTH, HALF_HEIGHT = 56, 24  # of a box, as the template draws it
-Place = tuple[int, int]
+type Place = tuple[int, int]
 
 
 def draw_map(plan: Plan, design: Design, metrics: dict[str, Any]) -> dict[str, Any]:

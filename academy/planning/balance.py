@@ -17,7 +17,7 @@ from academy.planning.catalogue import TASKS, Course
 from academy.planning.models import TASK_WEEKS_MAX
 from lessons.routes.steps import Step, count_minutes, name_page
 
-Weeks = list[list[Step]]
+type Weeks = list[list[Step]]
 # Each is as bad as one week that misses the mean by this share.
 SPLIT_LESSON_COST, MIXED_WEEK_COST = 0.3, 0.83
 # The same as a share of the mean reading, so that a practical route gets more project weeks.

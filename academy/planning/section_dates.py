@@ -14,7 +14,7 @@ from academy.quizzes.homework import jobs as homework
 from academy.quizzes.models import QuizSchedule
 from academy.site.refusals import Refused
 
-Dates = Mapping[str, datetime | None]  # opens_at, due_at and closes_at
+type Dates = Mapping[str, datetime | None]  # opens_at, due_at and closes_at
 
 
 @transaction.atomic

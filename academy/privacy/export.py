@@ -63,7 +63,7 @@ MEMORY_BYTES = 1024 * 1024  # of a file; more goes to the disk
 ROWS = 200  # read at a time
 ATTEMPTS = 50  # with all their answers
 FROM_ROSTER = ("listed_as", *member_details.ALL)
-Rows = Iterable[dict[str, Any]]
+type Rows = Iterable[dict[str, Any]]
 
 
 def written(user: User) -> IO[bytes]:

@@ -17,7 +17,7 @@ from django.shortcuts import render
 from academy.quizzes.models import Attempt, State
 from academy.quizzes.schedules import policy
 
-View = Callable[[HttpRequest], HttpResponse]
+type View = Callable[[HttpRequest], HttpResponse]
 CONSENTS = ("end_attempts", "close_now")
 FORMS = re.compile(
     r"/classes/(\d{1,18})/(?:archive/|plan/(?:item/)?|(?:exceptions|sections)/.+"

@@ -14,7 +14,7 @@ from lessons.models import QuestionVersion
 
 VERSIONS_MAX = 8  # of an assessment as it is now
 OMITTED = "omitted"  # in what was dealt: the question was left out before the version was made
-Items = Sequence[tuple[QuestionVersion, Mapping[str, Any]]]
+type Items = Sequence[tuple[QuestionVersion, Mapping[str, Any]]]
 
 
 def derive_lesson_seed(schedule: QuizSchedule, number: int) -> str:

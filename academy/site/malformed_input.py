@@ -25,7 +25,7 @@ JSON_START = re.compile(r"[\s\ufeff]*[\[{]")
 JSON_STRING = re.compile(r'"(?:[^"\\]++|\\.)*+"?', re.DOTALL)
 BRACKET = re.compile(r"[\[\]{}]")
 
-View = Callable[[HttpRequest], HttpResponse]
+type View = Callable[[HttpRequest], HttpResponse]
 
 
 def refuse_malformed(get_response: View) -> View:

@@ -38,7 +38,7 @@ OWN_MODULES = ("academy.student_view.", "lessons.authoring.")
 # views only these get the stand-in.
 LAB_PAGES = ("labs", "lab", "runs", "import")
 
-View = Callable[[HttpRequest], HttpResponse]
+type View = Callable[[HttpRequest], HttpResponse]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

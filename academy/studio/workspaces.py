@@ -33,7 +33,7 @@ from lessons.content.route_lines import Line
 from lessons.item_bank.task_quizzes import name_quiz
 from lessons.questions.briefs import has_brief
 
-View = Callable[..., HttpResponse]
+type View = Callable[..., HttpResponse]
 
 
 @dataclass(frozen=True)

@@ -21,8 +21,8 @@ class Share(Decimal):
 
 
 Cell = str | Decimal
-Heads = Sequence[str]
-Rows = Sequence[Sequence[Cell]]
+type Heads = Sequence[str]
+type Rows = Sequence[Sequence[Cell]]
 
 
 def download(
@@ -76,7 +76,7 @@ def workbook(heads: Heads, rows: Rows) -> bytes:
     return out.getvalue()
 
 
-Writer = Callable[[Heads, Rows], str | bytes]
+type Writer = Callable[[Heads, Rows], str | bytes]
 CSV = "text/csv; charset=utf-8"
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 FORMS: dict[str, tuple[Writer, str, str]] = {

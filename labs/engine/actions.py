@@ -8,7 +8,7 @@ from labs.engine.arguments import Arg
 from labs.engine.errors import ParameterError
 from labs.engine.simulation import Simulation
 
-ScriptEntry = tuple[int, str, dict[str, Any]]  # at_us, action, args
+type ScriptEntry = tuple[int, str, dict[str, Any]]  # at_us, action, args
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

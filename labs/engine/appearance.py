@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 from typing import Any
 
-Style = dict[str, Any]
+type Style = dict[str, Any]
 
 
 def style_messages(*rows: tuple[type, str, str, str]) -> dict[type, Style]:

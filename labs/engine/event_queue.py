@@ -18,4 +18,4 @@ WATCH = 4  # subject: number of the invariant that looks at the clock
 WINDOW = 5  # the metrics window ends
 FLOW = 6  # the flow window of a sampled run ends
 
-QueueEntry = tuple[int, int, int, Any, Any]
+type QueueEntry = tuple[int, int, int, Any, Any]

@@ -124,7 +124,7 @@ def deafen(simulation: Simulation, args: dict[str, Any]) -> str:
     return f"{words(deaf)} no longer hears {words(others)}"
 
 
-LinkFault = Callable[[Simulation, str, str, dict[str, Any]], str]
+type LinkFault = Callable[[Simulation, str, str, dict[str, Any]], str]
 
 
 def on_link(fault: LinkFault) -> Callable[[Simulation, dict[str, Any]], str]:

@@ -29,7 +29,7 @@ MOMENT_US_MAX = 30_000_000  # virtual: nothing is looked at later than this
 STEPS_MAX = 400_000  # of the event queue in one replay: some seconds of one core at the very worst
 
 Mistake = tuple[str | float, str]  # an option or a number, and its feedback
-Mistakes = Iterator[Mistake]
+type Mistakes = Iterator[Mistake]
 
 
 class Unclear(LabError):
@@ -126,7 +126,7 @@ def number_rows(rows: Sized) -> tuple[str, ...]:
     return tuple(str(number) for number in range(1, len(rows) + 1))
 
 
-Looks = Mapping[int, Callable[[Moment], None]]
+type Looks = Mapping[int, Callable[[Moment], None]]
 
 
 class Replay(Run):

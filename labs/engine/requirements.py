@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-Allowed = dict[str, tuple[Any, ...]]  # the values that each name may have
+type Allowed = dict[str, tuple[Any, ...]]  # the values that each name may have
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -17,7 +17,7 @@ from labs.engine.measures import Measured, Moment, Table, Unclear, replay
 from labs.engine.node import Context, Node
 from labs.engine.simulation import Simulation
 
-ScriptEntry = tuple[int, str, dict[str, Any]]  # at_us, action, args
+type ScriptEntry = tuple[int, str, dict[str, Any]]  # at_us, action, args
 Script = Iterable[ScriptEntry]
 
 RUNS_MAX = 25  # clear ones, among which `agree` looks for different answers

@@ -22,7 +22,7 @@ CHUNKS_AT_ONCE = 16
 WRITING_POLL_S, WAITING_POLL_S = 0.1, 0.4
 EAGER_POLL_S, EAGER_S = 0.015, 0.5  # after a command, whose answer somebody waits for
 
-News = tuple[Recording | None, list[bytes]]
+type News = tuple[Recording | None, list[bytes]]
 _looks: dict[tuple[uuid.UUID, int], asyncio.Task[News]] = {}
 _eager: set[uuid.UUID] = set()
 

@@ -55,7 +55,7 @@ LETTERS: tuple[tuple[_TokenType, str], ...] = (
 )
 
 # {"file", "from", "to", "line", "name"}: lines from 1, `line` the one to look at
-Spot = dict[str, Any]
+type Spot = dict[str, Any]
 
 
 def source(slug: str) -> dict[str, Any]:

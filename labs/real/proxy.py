@@ -29,7 +29,7 @@ log = logging.getLogger(__name__)
 
 READ_BYTES = 64 << 10
 PIECES_HELD_MAX = 4096
-Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
+type Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 class Decoder:

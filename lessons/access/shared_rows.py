@@ -14,7 +14,7 @@ from django.http import HttpRequest, HttpResponse
 
 from labs.queries import fetch_rows
 
-View = Callable[[HttpRequest], HttpResponse]
+type View = Callable[[HttpRequest], HttpResponse]
 KEPT_MAX = 64  # the course, and the plans of the classes that are active
 
 _checked: ContextVar[dict[Hashable, Any] | None] = ContextVar("checked_rows", default=None)

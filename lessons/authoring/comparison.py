@@ -47,7 +47,7 @@ class Change:
     words: Sequence[tuple[str, str]] = ()  # each run is "same", "gone" or "new"
 
 
-Pages = dict[str, tuple[str, list[Unit]]]  # the title and the units, by id
+type Pages = dict[str, tuple[str, list[Unit]]]  # the title and the units, by id
 WHOLE = "*"  # stands for a page, and has the settings and the footnotes
 
 

@@ -40,7 +40,7 @@ SCRIPT_MAX = 20  # lines that a prediction question may have
 MAIN_SETTINGS = 3  # up to which rates and times are added
 PACE = re.compile(r"_(us|ms|s|rps|per_minute)$")
 HEAD = '---\nid: "{number}"\ntitle: Recording\n---\n# Recording\n\n'
-Info = Mapping[str, Any]
+type Info = Mapping[str, Any]
 Moment = Annotated[int, msgspec.Meta(ge=0, le=measures.MOMENT_US_MAX)]
 
 

@@ -18,7 +18,7 @@ from lessons.pasting import documents
 from lessons.pasting.omissions import HIDDEN
 from lessons.slides import importing
 
-Reader = Callable[[bytes, str], dict[str, Any]]  # of a file's content and name
+type Reader = Callable[[bytes, str], dict[str, Any]]  # of a file's content and name
 
 
 @require_POST

@@ -20,7 +20,7 @@ from lessons.course import embeds
 from lessons.publishing import importing
 from lessons.questions import registry
 
-Named = list[dict[str, Any]]  # each has a `name` and a `title`
+type Named = list[dict[str, Any]]  # each has a `name` and a `title`
 
 
 @gzip_page

@@ -18,7 +18,7 @@ from lessons.content.guide_quotes import list_quotes
 SCRUBBER = "scrubber"
 LINKED_STEP = re.compile(r'data-step="([^"]+)"')
 
-Fields = Mapping[str, Any]
+type Fields = Mapping[str, Any]
 
 
 def attach_needs(guide: GuideBlock, info: Fields, figure: Fields | None) -> GuideBlock:

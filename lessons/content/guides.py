@@ -72,8 +72,8 @@ BOLD = re.compile(r"<strong>([^<]*)</strong>")
 STEPS_MAX = 12
 EXAMPLE = "1. [Stop the leader](lab:raft-first#crash-leader). {see: crash}"
 
-Tokens = Sequence[Token]
-Conditional = list[tuple[str, Tokens]]  # paragraphs, each with its terms
+type Tokens = Sequence[Token]
+type Conditional = list[tuple[str, Tokens]]  # paragraphs, each with its terms
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -17,7 +17,9 @@ from lessons.content.splits import choose_origin, find_phrases, find_splits
 from lessons.content.text import Text
 
 Fate = Literal["kept", "renamed", "moved", "merged", "replaced", "deleted"]
-LoadTexts = Callable[[], Mapping[str, Text]]  # by number; parsing is slow, so it is called on need
+type LoadTexts = Callable[
+    [], Mapping[str, Text]
+]  # by number; parsing is slow, so it is called on need
 MOVED_SHARE_MIN = 0.5  # of a section's phrases, since lessons may quote each other
 
 

@@ -19,7 +19,7 @@ from lessons.questions import labs, registry
 from lessons.questions.model import Question, Raw
 from lessons.questions.variants import survey
 
-Render = Callable[[str, int], str]
+type Render = Callable[[str, int], str]
 INFO = re.compile(r"\{question\}\s*(?P<uid>\S*)\s*")
 QUESTIONS_MAX = 60
 EXAMPLE = ":::{question} q-8-5-votes"

@@ -20,9 +20,9 @@ from lessons.content.lab_references import wrong_lab, wrong_parameters, wrong_vi
 from lessons.content.problems import Problem, one_of
 from lessons.content.text import Text
 
-LabInfo = Callable[[str], Mapping[str, Any] | None]
+type LabInfo = Callable[[str], Mapping[str, Any] | None]
 # the anchors of each lesson, by number; None where its text cannot be read
-Anchors = Mapping[str, set[str] | None]
+type Anchors = Mapping[str, set[str] | None]
 COMPARE = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
 
 

@@ -22,7 +22,7 @@ ADVICE = "Nothing was imported. Split it, or save a simpler copy."
 BUSY = "The site is converting several other files. Try again in a minute."
 FAILED = "The file could not be read. Open it, save it again, and try once more."
 
-TimeLimit = tuple[int, int]  # seconds of CPU time, and seconds by the clock
+type TimeLimit = tuple[int, int]  # seconds of CPU time, and seconds by the clock
 log = logging.getLogger(__name__)
 
 

@@ -14,7 +14,7 @@ COLOUR = re.compile(r"\x1b\[[0-9;]{0,20}m")  # of a terminal
 PADDING = re.compile(rb'(?<!\0)\0++(?=[,;|\t\r\n"]|\Z)')  # of a field with a fixed width
 ROW_LINES_MAX = 200  # a quote that is open for longer was never closed
 
-Row = tuple[int, list[str]]  # the line on which it begins, and its cells
+type Row = tuple[int, list[str]]  # the line on which it begins, and its cells
 
 
 class Malformed(ValueError):

@@ -23,8 +23,8 @@ CELL = re.compile(r"([A-Z]+)([0-9]+)")
 PERCENT = -1  # in place of a width
 PERCENT_FORMATS = ("9", "10")  # the ids of those that Excel has built in
 
-Widths = dict[tuple[int, int], int]  # the digits that a cell shows, by row and column from 1
-Sheets = list[tuple[str, list[tuple[int, list[str]]]]]  # each name, with its numbered rows
+type Widths = dict[tuple[int, int], int]  # the digits that a cell shows, by row and column from 1
+type Sheets = list[tuple[str, list[tuple[int, list[str]]]]]  # each name, with its numbered rows
 
 
 def read(data: bytes, rows_max: int, columns_max: int, as_typed: bool = False) -> Sheets:

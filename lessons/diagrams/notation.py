@@ -20,7 +20,7 @@ NOT_A_TASK = re.compile(r"\s*(?:%%|(?:title|section|axisFormat|todayMarker|click
 TIMESTAMP = re.compile(r"\s*(\d{1,13}(?:\.\d+)?)\s*")
 TIMESTAMP_S_MAX = 10**11
 
-Remark = tuple[int, str]  # with its line
+type Remark = tuple[int, str]  # with its line
 
 
 def rewrite_source(source: str) -> str:

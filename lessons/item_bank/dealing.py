@@ -23,7 +23,9 @@ from lessons.questions.variants.template import SHOWN
 from lessons.questions.variants.variant import ARITHMETIC_VERSION
 from lessons.questions.workers import NotReady as NotReady
 
-Used = Mapping[str, Sequence[str]]  # the ids of variants by the id of their question, oldest first
+type Used = Mapping[
+    str, Sequence[str]
+]  # the ids of variants by the id of their question, oldest first
 
 
 def get_variant_id(dealt: Mapping[str, Any]) -> str:

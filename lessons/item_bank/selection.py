@@ -23,7 +23,7 @@ from lessons.item_bank import public_questions
 from lessons.item_bank.public_questions import PublicQuestion
 from lessons.models import Question, Quiz
 
-Shapes = Mapping[str, outlines.Shape]  # by the lesson's number
+type Shapes = Mapping[str, outlines.Shape]  # by the lesson's number
 SLOT_VALUES = Func("slots", template="jsonb_path_query_array(%(expressions)s, '$[*].*[*]')")
 
 

@@ -36,7 +36,7 @@ PICK = """
     ) pick ON true
     WHERE stock.engine_version = %(engine)s
 """
-Seeds = Mapping[QuestionVersion, str]
+type Seeds = Mapping[QuestionVersion, str]
 
 
 def pick_variants(

@@ -31,8 +31,10 @@ TOO_LARGE = (
 )
 NO_MEMORY = "The picture needs too much memory to decode. Save a smaller copy."
 
-Size = tuple[int | None, int | None]
-Crop = tuple[float, float, float, float]  # the shares cut off at the left, top, right and bottom
+type Size = tuple[int | None, int | None]
+type Crop = tuple[
+    float, float, float, float
+]  # the shares cut off at the left, top, right and bottom
 WHOLE: Crop = (0, 0, 0, 0)
 
 AvifImagePlugin.DEFAULT_MAX_THREADS = 1  # a thread for each core would use up the address space

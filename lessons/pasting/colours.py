@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from bs4 import Tag
 
-Colour = tuple[int, ...]  # red, green, blue and alpha, from 0 to 255
+type Colour = tuple[int, ...]  # red, green, blue and alpha, from 0 to 255
 BLACK, WHITE, TRANSPARENT = (0, 0, 0, 255), (255, 255, 255, 255), (0, 0, 0, 0)
 DIFFERENCE_MIN = 16  # in one channel, below which nobody can read the text
 INHERITING = ("", "inherit", "unset", "currentcolor")

@@ -41,8 +41,8 @@ EMBEDDED = {
     **dict.fromkeys(("iframe", "object", "embed"), "embedded content"),
 }
 
-StorePicture = Callable[[str], str | None]  # from a `src` to the name of the stored picture
-Parents = set[str]
+type StorePicture = Callable[[str], str | None]  # from a `src` to the name of the stored picture
+type Parents = set[str]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

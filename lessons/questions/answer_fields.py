@@ -5,7 +5,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from lessons.questions.model import Unreadable
 
-Fields = Mapping[str, Sequence[str]]
+type Fields = Mapping[str, Sequence[str]]
 RELOAD = "Load the page again and answer once more."
 
 

@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Literal
 
-Row = dict[str, str]  # one line of answers, by column
-Options = Mapping[str, str]
+type Row = dict[str, str]  # one line of answers, by column
+type Options = Mapping[str, str]
 Control = Literal[
     "text",
     "select",

@@ -17,7 +17,7 @@ from lessons.questions.variants.variant import Variant
 # `brief`. The underscore keeps it apart from what a type deals.
 VARIANT = "_variant"
 TYPED_MAX = 200  # characters of an unreadable answer that are shown again
-LabInfo = Callable[[str], Mapping[str, Any] | None]
+type LabInfo = Callable[[str], Mapping[str, Any] | None]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -16,7 +16,7 @@ from itertools import permutations
 
 from lessons.questions import partial_credit, shuffling
 
-After = Mapping[str, frozenset[str]]  # each event -> all that must come after it
+type After = Mapping[str, frozenset[str]]  # each event -> all that must come after it
 EXACT_MAX = 6  # 720 orders
 SAMPLE = 500
 PAIR_RULE = "ordered_pairs"

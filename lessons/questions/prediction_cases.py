@@ -8,7 +8,7 @@ most values are tried first.
 from collections.abc import Collection, Mapping
 from typing import Any
 
-Column = tuple[int, int]  # the position of its table, and its own
+type Column = tuple[int, int]  # the position of its table, and its own
 
 
 def read_columns(dealt: Mapping[str, Any]) -> dict[Column, tuple[str, ...]]:

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 
 TIME, MONTHS, SIZE = "<time>", "<months>", "<size>"  # unlike any noun
-Measure = tuple[str, Fraction]  # what is measured, and how much of its base unit
+type Measure = tuple[str, Fraction]  # what is measured, and how much of its base unit
 
 
 def _spell_out(quantity: str, sizes: Mapping[str, int | Fraction]) -> dict[str, Measure]:

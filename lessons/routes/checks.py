@@ -14,7 +14,7 @@ from lessons.routes.steps import Outline, Step, find_step, list_cards, list_step
 
 # By the name of a quiz or a page, or the line of a task: a question that it asks, and a concept
 # which that is about.
-Topics = Mapping[str, Sequence[tuple[str, str]]]
+type Topics = Mapping[str, Sequence[tuple[str, str]]]
 
 
 class Gap(NamedTuple):

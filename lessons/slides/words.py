@@ -28,7 +28,9 @@ GRID = 100_000
 WORD = re.compile(rf"(?:[^\s{HYPHEN}]|[\x1c-\x1f])+{HYPHEN}?")
 BEYOND_LATIN = re.compile("[\u0370-\u1fff\u2e80-\ud7ff]")
 
-Locate = Callable[[float, float, float, float], Box]  # from left, bottom, right and top in points
+type Locate = Callable[
+    [float, float, float, float], Box
+]  # from left, bottom, right and top in points
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

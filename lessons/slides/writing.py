@@ -24,7 +24,7 @@ UNREADABLE = "The text of this slide cannot be read."
 NOTES = "This page looks like speaker notes."
 CROPPED = "There seem to be speaker notes beside this slide. Tick it to show the whole page."
 
-Steps = list[Page]
+type Steps = list[Page]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

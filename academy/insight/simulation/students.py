@@ -43,7 +43,7 @@ SECONDS, SECONDS_SPREAD, SPEED_SPREAD = 40, 0.5, 0.25  # median of a question; s
 HOURS = 48  # ago, at most, an attempt began
 LATE_US = 400_000  # at most, in a lab: by so much a student acts later than its solution says
 
-Scripted = tuple[int, str, Mapping[str, Any]]  # at_us, action, args
+type Scripted = tuple[int, str, Mapping[str, Any]]  # at_us, action, args
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

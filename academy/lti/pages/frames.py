@@ -20,7 +20,7 @@ from academy.site.refusals import Refused
 
 logger = logging.getLogger(__name__)
 ANYWHERE = ("*",)
-View = Callable[..., HttpResponse]
+type View = Callable[..., HttpResponse]
 
 
 def framed(

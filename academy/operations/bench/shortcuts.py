@@ -24,7 +24,7 @@ from academy.operations.bench.requests import LAB, LESSON, WARM_UP, Meter, Meter
 
 SITE = "the site"
 MARKING_S_MAX = 60
-Costs = dict[str, list[tuple[float, int]]]
+type Costs = dict[str, list[tuple[float, int]]]
 
 
 def main() -> int:

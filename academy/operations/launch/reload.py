@@ -43,7 +43,7 @@ UNAVAILABLE = (
     b"The site's code has an error. The terminal that runs the site shows it.\n"
 )
 
-Snapshot = dict[str, tuple[int, int]]  # the time of change and the size of each file
+type Snapshot = dict[str, tuple[int, int]]  # the time of change and the size of each file
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

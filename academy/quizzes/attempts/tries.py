@@ -15,7 +15,7 @@ from academy.quizzes.models import AttemptItem
 
 CONFIRMED = "solution-for-half"  # in homework
 HELP = ("hint", "solution", CONFIRMED)
-Tries = dict[str, Any]
+type Tries = dict[str, Any]
 
 
 def add_try(tries: Tries, answer: Any) -> Tries:

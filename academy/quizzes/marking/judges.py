@@ -18,7 +18,7 @@ from lessons.questions.model import Program, Question
 
 # Returns the verdict on an answer that was asked for after the given moment, or None until there
 # is one. The verdict is empty if the answer has nothing to judge.
-Judge = Callable[[AttemptItem, Question, Any, datetime | None], dict[str, Any] | None]
+type Judge = Callable[[AttemptItem, Question, Any, datetime | None], dict[str, Any] | None]
 
 # By the key in `AttemptItem.dealt` that calls for the judge. The judges' apps add themselves.
 JUDGES: dict[str, Judge] = {}

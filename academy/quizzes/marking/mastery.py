@@ -40,7 +40,7 @@ SURE_FROM = 2  # good results, because a single one can be a guess
 # Of an event's item. The rest of what was dealt can be large, and stays in the database.
 UID = F("item__question_version__question__uid")
 VARIANT_ID = KeyTextTransform("id", KeyTransform(VARIANT, "item__dealt"))
-Showing = tuple[str, str | None, date]  # of a key: the question, its variant and the day
+type Showing = tuple[str, str | None, date]  # of a key: the question, its variant and the day
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -24,7 +24,7 @@ from academy.quizzes.regrades.modes import ProposedMark
 from lessons.models import QuestionVersion
 
 Kind = GradeEvent.Kind
-Rows = Mapping[uuid.UUID, list[Graded]]
+type Rows = Mapping[uuid.UUID, list[Graded]]
 COMPARED = ("points", "points_max", "question_version_id", "grader_version", "facts")
 
 

@@ -144,7 +144,7 @@ def unchosen(row: Graded) -> Any:
 
 
 # by version and item: what several modes look at is marked once
-Marks = dict[tuple[int, int], "Mark | CannotMark"]
+type Marks = dict[tuple[int, int], "Mark | CannotMark"]
 
 
 def decides(item: AttemptItem, mode: str) -> bool:
@@ -257,7 +257,7 @@ def share_of(event: GradeEvent) -> Decimal:
     return event.points / event.points_max if event.points_max else event.fraction
 
 
-By = Callable[[QuestionVersion], Mark]
+type By = Callable[[QuestionVersion], Mark]
 
 
 def new_key(standing: GradeEvent, to: QuestionVersion, by: By) -> ProposedMark:

@@ -10,8 +10,8 @@ from decimal import Decimal
 from zoneinfo import ZoneInfo
 
 MINUTE = timedelta(minutes=1)
-Step = tuple[Decimal, Decimal]  # how late, and the share that is kept
-CutOff = tuple[datetime, Decimal]  # until when, and the share that is kept
+type Step = tuple[Decimal, Decimal]  # how late, and the share that is kept
+type CutOff = tuple[datetime, Decimal]  # until when, and the share that is kept
 
 
 def cut_offs(due_at: datetime, steps: Iterable[Step], zone: str) -> list[CutOff]:

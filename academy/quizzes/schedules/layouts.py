@@ -13,8 +13,8 @@ from academy.quizzes.schedules.policy import Policy
 from lessons.item_bank.question_store import OWN_POINTS
 from lessons.models import Quiz
 
-Slot = dict[str, Any]
-Layout = Sequence[Sequence[str]]
+type Slot = dict[str, Any]
+type Layout = Sequence[Sequence[str]]
 
 
 def get_key(slot: Slot) -> str:

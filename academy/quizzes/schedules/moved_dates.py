@@ -10,7 +10,7 @@ from academy.quizzes.models import QuizSchedule, SectionDates
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.placements import DATES
 
-Dates = Mapping[str, datetime | None]  # by the names in `DATES`, in that order
+type Dates = Mapping[str, datetime | None]  # by the names in `DATES`, in that order
 
 
 def read_dates(row: QuizSchedule | SectionDates) -> dict[str, Any]:

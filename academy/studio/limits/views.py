@@ -27,7 +27,7 @@ from labs.studio.search.faults import LOADS
 from labs.studio.search.landmarks import read_landmarks
 from labs.users import require_user
 
-View = Callable[..., HttpResponse]
+type View = Callable[..., HttpResponse]
 
 
 def after_pass(view: View) -> View:

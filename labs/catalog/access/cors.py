@@ -17,7 +17,7 @@ SAFE_METHODS = ("GET", "HEAD", "POST")
 SAFE_HEADERS = ("accept", "accept-language", "content-language")
 SAFE_TYPES = ("application/x-www-form-urlencoded", "multipart/form-data", "text/plain")
 
-Headers = Mapping[str, str]
+type Headers = Mapping[str, str]
 
 
 def same_site(a: str, b: str) -> bool:

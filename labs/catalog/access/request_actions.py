@@ -12,7 +12,7 @@ from labs.engine.simulation import Simulation
 from labs.parts.access import act
 
 SEARCH_MAX = 40
-Args = dict[str, Any]
+type Args = dict[str, Any]
 
 
 def done(acted: bool, id: str, words: str) -> str:

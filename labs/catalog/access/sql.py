@@ -12,7 +12,7 @@ from labs.catalog.access.shop import Order
 WORD = re.compile(r"--.*|'(?:[^']|'')*'|\w+|\S", re.ASCII)
 
 Value = int | str
-Operand = tuple[bool, Value]  # whether it names a column, and the name or the value
+type Operand = tuple[bool, Value]  # whether it names a column, and the name or the value
 
 
 class SqlError(Exception):

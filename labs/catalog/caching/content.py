@@ -20,7 +20,7 @@ from labs.catalog.caching.policies import POLICIES, AnyPolicy, moved
 from labs.engine.node import Context, Node
 
 FOREVER_US = 1 << 50
-Slot = tuple[str, int, int, int, str]  # typed, so that a dump gives tuples back and not lists
+type Slot = tuple[str, int, int, int, str]  # typed, so that a dump gives tuples back and not lists
 SHOWN = 12  # slots told from either end of the order of eviction
 
 

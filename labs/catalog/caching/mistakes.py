@@ -5,7 +5,7 @@ from collections.abc import Collection, Mapping, Sequence
 from labs.engine.events import OperationEvent
 from labs.engine.measures import Mistakes, Moment, listed, seconds
 
-Operations = Sequence[tuple[OperationEvent, OperationEvent | None]]
+type Operations = Sequence[tuple[OperationEvent, OperationEvent | None]]
 EVICTION_RULES = {
     "fifo": "Entries leave in the order in which they were stored, and a hit does not change it.",
     "lru": "Every read, even a hit, moves its key to the end of the eviction order.",

@@ -15,7 +15,7 @@ from labs.engine.node import Context
 from labs.engine.process import UP
 from labs.engine.simulation import Simulation
 
-Args = dict[str, Any]
+type Args = dict[str, Any]
 
 TITLE = Arg(name="title", type="text", label="Title", default="Queen", max_length=8)
 ITEM = choice_arg("item", "Item", ("tuna", "milk", "toy"))

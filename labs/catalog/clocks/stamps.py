@@ -12,8 +12,8 @@
 import msgspec
 
 SERVERS = ("A", "B", "C")
-Vector = tuple[int, ...]  # a count for each of SERVERS
-Hybrid = tuple[int, int]  # the highest wall time heard of in milliseconds, and a counter
+type Vector = tuple[int, ...]  # a count for each of SERVERS
+type Hybrid = tuple[int, int]  # the highest wall time heard of in milliseconds, and a counter
 ZERO: Vector = (0,) * len(SERVERS)
 
 

@@ -23,7 +23,7 @@ from labs.engine.definition import Action, step
 from labs.engine.simulation import Simulation
 from labs.parts.access import act
 
-Args = dict[str, Any]
+type Args = dict[str, Any]
 WAIT_DAYS = LIFETIME_DAYS + 10
 
 

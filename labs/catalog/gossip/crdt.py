@@ -8,7 +8,7 @@ deleted tags: Bieniusa and others, "An optimized conflict-free replicated set", 
 
 import msgspec
 
-Counts = tuple[tuple[str, int], ...]  # a number for each node; only that node raises it
+type Counts = tuple[tuple[str, int], ...]  # a number for each node; only that node raises it
 
 
 class Tag(msgspec.Struct, frozen=True, array_like=True, order=True):
@@ -49,7 +49,7 @@ def has_more(mine: Counts, theirs: Counts) -> bool:
 
 # Set (observed-remove set)
 
-Items = tuple[tuple[str, Tag], ...]
+type Items = tuple[tuple[str, Tag], ...]
 
 
 def remove(items: Items, name: str) -> Items:
@@ -90,7 +90,7 @@ class Word(msgspec.Struct, frozen=True, array_like=True, order=True):
     erased: bool = False  # it stays in the state, since other words may stand after it
 
 
-Words = tuple[Word, ...]
+type Words = tuple[Word, ...]
 
 
 def in_order(words: Words, after: Tag | None = None) -> list[Word]:

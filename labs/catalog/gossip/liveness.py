@@ -9,7 +9,7 @@ from labs.catalog.gossip.messages import ALIVE, DEAD
 from labs.engine.checkers import Invariant, Violation
 from labs.engine.simulation import Simulation
 
-Difference = tuple[str, str, str]  # two nodes, and a sentence about them
+type Difference = tuple[str, str, str]  # two nodes, and a sentence about them
 
 
 class Eventually(Invariant):

@@ -11,7 +11,7 @@ from labs.engine.definition import Action, step
 from labs.engine.simulation import Simulation
 from labs.parts.access import act
 
-Arguments = Callable[[Simulation], tuple[Any, ...]]
+type Arguments = Callable[[Simulation], tuple[Any, ...]]
 
 
 def deed(name: str, title: str, id: str, method: str, args: Arguments, words: str) -> Action:

@@ -27,8 +27,10 @@ from labs.engine.rng import Rng
 PHOTOS = ("cat", "dog", "fox", "owl")
 UNTOUCHED, KEPT, LOST = range(3)
 TWO_LIKES, THREE_LIKES = (KEPT, KEPT, UNTOUCHED, UNTOUCHED), (KEPT, KEPT, KEPT, UNTOUCHED)
-Schedule = tuple[int, ...]  # a member's number stands first for the read, and then for the write
-Likes = Sequence[Sequence[int]]
+type Schedule = tuple[
+    int, ...
+]  # a member's number stands first for the read, and then for the write
+type Likes = Sequence[Sequence[int]]
 SOLUTIONS_MAX = 32  # of the 2520 schedules, because a case with more fits too many habits
 # "Everybody reads first", and "one reads first and writes last", with the members in any order.
 RECIPES = frozenset(

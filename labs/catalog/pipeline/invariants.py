@@ -16,7 +16,9 @@ from labs.engine.simulation import Simulation
 REMEMBERED_MAX = 200  # effects of one service
 LATE_US = 10_000_000
 
-Told = tuple[Event, int]  # an event of the shop, and the seq of the change of state that shows it
+type Told = tuple[
+    Event, int
+]  # an event of the shop, and the seq of the change of state that shows it
 
 
 class OfEffects(Invariant):

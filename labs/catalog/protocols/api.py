@@ -39,7 +39,7 @@ RESOURCES: dict[str, dict[str, Any]] = {
     "/halls/2": {"name": "Old Mill", "address": "14 River Road", "seats": 350},
 }
 
-Selection = dict[str, "Selection"]
+type Selection = dict[str, "Selection"]
 
 
 def parse(query: str) -> Selection:

@@ -15,7 +15,7 @@ INITIAL_WINDOW = 10
 DUPLICATE_ACKS = 3
 TIMEOUT_US, TIMEOUT_US_MAX = 1_000_000, 60_000_000
 
-Payload = tuple[int, int]
+type Payload = tuple[int, int]
 
 
 def packets_of(size_kb: int) -> int:

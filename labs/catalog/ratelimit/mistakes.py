@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from labs.engine.measures import Mistakes, seconds
 from labs.parts.rate_limits.limiter import FIXED_WINDOW, SLIDING_WINDOW, TOKEN_BUCKET, Limit
 
-Outcomes = Sequence[tuple[int, bool]]  # when each request came, and whether it passed
+type Outcomes = Sequence[tuple[int, bool]]  # when each request came, and whether it passed
 
 
 def explain_refused(limit: Limit, outcomes: Outcomes) -> Mistakes:

@@ -28,7 +28,7 @@ TAIL_KEPT = 7
 OK, DROPPED, EMPTY = "ok", "dropped", "empty"
 FULL, INCREMENTAL, DIFFERENTIAL, SNAPSHOT = "full", "incremental", "differential", "snapshot"
 
-Parameters = Mapping[str, Any]
+type Parameters = Mapping[str, Any]
 
 
 class Copy(msgspec.Struct, frozen=True, array_like=True):
@@ -56,7 +56,7 @@ class Entry(msgspec.Struct, frozen=True, array_like=True):
     copy: Copy
 
 
-Tail = tuple[Entry, ...]  # the newest entries of the log
+type Tail = tuple[Entry, ...]  # the newest entries of the log
 
 
 def second(parameters: Parameters, now_us: int) -> int:

@@ -24,7 +24,7 @@ SCHEMES = ("range", "modulo", "ring", "rendezvous", "jump", "geo")
 WEIGHTED = ("ring", "rendezvous", "geo")
 MEMBERS_MIN = 2
 
-Pins = tuple[tuple[str, tuple[str, ...]], ...]  # key -> holders, whatever the scheme says
+type Pins = tuple[tuple[str, tuple[str, ...]], ...]  # key -> holders, whatever the scheme says
 
 
 class Refusal(ValueError):

@@ -18,7 +18,7 @@ LARGE_BLOCKS = 1000
 CHECK_US = 1_000_000
 POLICIES = {"random": False, "aware": True}
 
-Holders = tuple[str, ...]
+type Holders = tuple[str, ...]
 
 
 def place_block(rack_aware: bool, ctx: Context) -> Holders:

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence
 RACKS, NODES_PER_RACK, REPLICAS = 3, 3, 3
 DATA_NODES = tuple(f"d{n}" for n in range(1, RACKS * NODES_PER_RACK + 1))
 
-Reports = Mapping[str, tuple[int, ...]]  # the blocks of each live data node
+type Reports = Mapping[str, tuple[int, ...]]  # the blocks of each live data node
 
 
 def rack_of(node: str) -> int:

@@ -32,7 +32,7 @@ from labs.engine.reshape import reshape
 from labs.engine.simulation import Simulation
 from labs.engine.workload import Popularity
 
-Args = dict[str, Any]
+type Args = dict[str, Any]
 
 
 def resolve(simulation: Simulation, name: str) -> list[str]:

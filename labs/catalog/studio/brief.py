@@ -40,7 +40,7 @@ Percent = Annotated[float, Meta(ge=0, le=100)]
 # UNSET is false and is not encoded, so a brief that omits the field keeps its stored verdicts.
 Demand = bool | UnsetType
 Seed = Annotated[int, Meta(ge=0, le=1_000_000)]
-Seeds = tuple[Seed, Seed, Seed]
+type Seeds = tuple[Seed, Seed, Seed]
 Hours = Annotated[
     tuple[Annotated[int, Meta(ge=0, le=100)], ...], Meta(min_length=HOURS, max_length=HOURS)
 ]

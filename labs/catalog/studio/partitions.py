@@ -8,7 +8,7 @@ from labs.catalog.studio.server import StudioServer
 from labs.engine import faults, regions
 from labs.engine.simulation import Simulation
 
-Args = dict[str, Any]
+type Args = dict[str, Any]
 
 
 def cut_zone(simulation: Simulation, args: Args) -> str:

@@ -48,7 +48,7 @@ class ShopConfig:
     random: bool
 
 
-Edges = tuple[tuple[str, str, str], ...]  # from, to and label
+type Edges = tuple[tuple[str, str, str], ...]  # from, to and label
 
 
 class Shop(Node):

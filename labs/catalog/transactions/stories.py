@@ -22,7 +22,7 @@ class Statement(NamedTuple):
     result: str = ""  # commit and rollback: what the program tells the shop
 
 
-Statements = Generator[Statement, dict[str, int]]
+type Statements = Generator[Statement, dict[str, int]]
 
 
 def finds(step: Statement | Query, key: str) -> bool:

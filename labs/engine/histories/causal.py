@@ -72,7 +72,7 @@ class Bad:
         self.pattern, self.steps, self.read, self.obstacle = pattern, list(steps), read, obstacle
 
 
-Find = Callable[[Sessions, Meter], Bad | None]
+type Find = Callable[[Sessions, Meter], Bad | None]
 
 
 def check(operations: Iterable[Operation], budget: Budget | None = None) -> Verdict:

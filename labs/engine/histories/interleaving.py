@@ -29,7 +29,7 @@ from labs.engine.histories.sessions import NOTHING, Place, Sessions, Step
 # numbers in the positions remembered, some 300 MB; past it the search goes on with what it has
 FAILED_CELLS_MAX: Final = 30_000_000
 
-Undo = tuple[Step, Any]  # a step that was taken, and what its key held before
+type Undo = tuple[Step, Any]  # a step that was taken, and what its key held before
 
 
 class Interleaving:

@@ -70,7 +70,7 @@ def check(rows: Iterable[Row], budget: Budget | None = None) -> Verdict:
     return Verdict(kind=NAME, text="")
 
 
-Found = tuple[str, list[Row]]  # what is wrong, and the rows that show it
+type Found = tuple[str, list[Row]]  # what is wrong, and the rows that show it
 
 
 def acquire(lock: Lock, row: Row) -> Found | None:

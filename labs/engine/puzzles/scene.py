@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 WIDTH = 360
-Point = tuple[float, float]
+type Point = tuple[float, float]
 
 
 class Rect(NamedTuple):

@@ -23,7 +23,7 @@ CASES_MAX = 200  # that are drawn for one deal
 PROPOSALS_MAX = 300
 WALKS_MAX = 60
 GUESSES, LUCKY_MAX = 30, 2
-Begin = Callable[[], Puzzle]
+type Begin = Callable[[], Puzzle]
 
 
 class Problem(NamedTuple):

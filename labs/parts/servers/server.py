@@ -38,7 +38,7 @@ from labs.parts.servers import service_time, station
 from labs.parts.servers.station import Station
 
 # stage by stage: the places of the calls, and whether every request needs all of them
-Stages = list[tuple[list[int], bool]]
+type Stages = list[tuple[list[int], bool]]
 LOOK_US = 500_000  # how often a server tells its load
 NO_JOB = 0  # of a call that nobody waits for
 COLD_TIMES = 4  # a program without its caches and connections

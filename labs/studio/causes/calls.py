@@ -18,7 +18,7 @@ from labs.studio.causes.remedies import Suspect
 GUARDS = {"under_way_max": "bulkhead", "breaker_failures": "circuit breaker"}
 LOOSEST = {one.name: one.max or 0 for one in WIRE}
 CACHE_TIMEOUT_MS = 100  # a cache answers in a few ms, or not at all
-Delay = tuple[int, Iterable[Suspect]]  # milliseconds, and whom they point to
+type Delay = tuple[int, Iterable[Suspect]]  # milliseconds, and whom they point to
 
 
 def providers(run: Evidence) -> Iterator[Suspect]:

@@ -42,7 +42,9 @@ GRACE = 8  # bad minutes on duty that cost no marks
 VERSION = 1  # rises whenever the same shift would get another mark
 PARTS = {"trigger": 30, "amplifier": 35, "fix": 35}  # of the diagnosis
 REFERENCE = "reference "  # before the name of a replay
-Replay = dict[str, Any]  # a series for each signal, and the commonest `reason` for a late failure
+type Replay = dict[
+    str, Any
+]  # a series for each signal, and the commonest `reason` for a late failure
 
 # What can turn a small fault into an outage, with the setting that takes it away. Too little
 # capacity is not among them: more of it can be a fix, but it explains nothing.

@@ -23,7 +23,7 @@ from labs.parts.messages import DEGRADED, OK, Reply, Request
 from labs.studio.incidents.files import USERS, Command, Plan, ShopNight
 from labs.studio.scenario_run import STEPS_MAX
 
-Series = dict[str, list[int]]
+type Series = dict[str, list[int]]
 LATE, STUCK = "a late answer", "a job that waited too long"  # reasons for a failure
 STUCK_MINUTES = 5
 

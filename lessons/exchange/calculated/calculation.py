@@ -35,7 +35,7 @@ MASK = re.compile(rf"{MASK_START}[0-9]{{3}}")
 SETS_MAX = 100
 SET = "value_set"  # the variable that picks one
 RESERVED = frozenset({*keyword.kwlist, *CONSTANTS, "of", SET})
-Translate = Callable[[], str]  # called once the prompt is read, so that a refusal can show it
+type Translate = Callable[[], str]  # called once the prompt is read, so that a refusal can show it
 
 
 @dataclass(frozen=True, slots=True)

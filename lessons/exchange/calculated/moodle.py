@@ -66,7 +66,7 @@ ENDS = {
     "nominal": ("{0} - {1}", "{0} + {1}"),
     "geometric": ("min({0} / (1 + {1}), {0} * (1 + {1}))", "max({0} / (1 + {1}), {0} * (1 + {1}))"),
 }
-Tolerance = tuple[str, Decimal]  # its kind and size
+type Tolerance = tuple[str, Decimal]  # its kind and size
 
 
 def read_datasets(question: Element, calculation: Calculation) -> None:

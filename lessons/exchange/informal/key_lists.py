@@ -14,7 +14,7 @@ HEADING = re.compile(
     re.IGNORECASE,
 )
 TABLE_ROW = re.compile(r"\|\s*+Q?(\d{1,4})\s*+\|([^|]++)\|")
-Pair = tuple[str, str]  # a question's number and its key
+type Pair = tuple[str, str]  # a question's number and its key
 
 
 def read_bare_pairs(label: Label) -> list[Pair]:

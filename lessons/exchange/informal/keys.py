@@ -38,7 +38,7 @@ QUANTITY = re.compile(
 )
 STATED_START = re.compile(r"\(([01]) ?(?:[-–]|to) ?(?:\d|based)\)")  # as in "Answer (1-4)"
 METADATA = re.compile(r"\s(?:PTS|DIF|REF|OBJ|TOP|Diff):.*", re.DOTALL)
-Places = frozenset[int]  # of choices, from 0
+type Places = frozenset[int]  # of choices, from 0
 
 
 class Undecided(ValueError):

@@ -30,7 +30,7 @@ class Look:
 
 
 PLAIN = Look()
-Run = tuple[str, Look]
+type Run = tuple[str, Look]
 
 
 @dataclass(frozen=True, slots=True)

@@ -37,7 +37,7 @@ MARK_AMONG_LINES = re.compile(
     r"^[ \t]*(?:~=(?![=>])|[=~])|(?<=\s)(?:~=|[=~])(?![\s=>])", re.MULTILINE
 )
 
-Convert = Callable[[str], str]
+type Convert = Callable[[str], str]
 
 
 def read(text: str, bank: Bank) -> None:

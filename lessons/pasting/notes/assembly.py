@@ -40,7 +40,7 @@ OTHER_DOCUMENT = re.compile(
     r"\.(?:docx?|pptx?|odt|pdf|txt|rst|tex|adoc|org|key|odp|canvas|zip)$", re.IGNORECASE
 )
 
-Placed = tuple[int, Note, Omitted]  # with its offset in the lesson's text
+type Placed = tuple[int, Note, Omitted]  # with its offset in the lesson's text
 
 
 def convert_notes(

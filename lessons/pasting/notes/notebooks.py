@@ -56,7 +56,7 @@ DAMAGED = "is damaged, or older than Jupyter's format 4. Open it in Jupyter and 
 HIDDEN = "Code and outputs that your notes hide were left out."
 SHORTENED = f"Outputs of more than {OUTPUT_LINES_MAX} lines lost their middle."
 
-Cell = dict[str, Any]
+type Cell = dict[str, Any]
 
 
 def read_cells(note: Note) -> None:

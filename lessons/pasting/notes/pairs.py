@@ -6,7 +6,9 @@ from collections import defaultdict
 from functools import lru_cache
 
 Match = re.Match[str]
-Index = tuple[list[int], list[Match | None]]  # the start of each sign, and what closes from there
+type Index = tuple[
+    list[int], list[Match | None]
+]  # the start of each sign, and what closes from there
 
 
 def find_closing(

@@ -49,7 +49,7 @@ PROSE_ENGINES = ("asis", "block", "block2")  # of knitr
 OTHER_FORMAT = "Text for other formats, such as LaTeX, was left out."
 NOT_RUN = "Code is not run, so it is shown without its result."
 
-Tokens = Sequence[Token]
+type Tokens = Sequence[Token]
 
 
 class Renderer(RendererHTML):

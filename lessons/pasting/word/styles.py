@@ -8,7 +8,7 @@ DEPTH_MAX = 20  # of styles that are based on each other
 MEANINGFUL = {"w:vanish", "w:strike", "w:dstrike", "w:u", "w:vertAlign", "w:color", "w:sz"}
 EMPHASIS = {"w:b", "w:i"}  # in a paragraph's style, this is only the look of a caption or a quote
 
-Properties = dict[str, Element]  # by tag
+type Properties = dict[str, Element]  # by tag
 
 
 class Styles:

@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-StoredTable = Mapping[str, Any]  # title, columns, rows and perhaps diagram
-Layout = dict[str, Any]  # the context of a template
+type StoredTable = Mapping[str, Any]  # title, columns, rows and perhaps diagram
+type Layout = dict[str, Any]  # the context of a template
 COLOURS = 6  # the tokens --series-1 to --series-6
 
 

@@ -13,7 +13,7 @@ from django.utils.safestring import mark_safe
 from lessons.questions.pictures.rows import Layout
 
 LINE_HEIGHT, PADDING, RADIO_WIDTH, BARB = 14, 6, 16, 8
-Shape = Mapping[str, Any]
+type Shape = Mapping[str, Any]
 
 
 def draw_scene(

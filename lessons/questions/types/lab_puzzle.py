@@ -46,7 +46,7 @@ from lessons.questions.pictures.scenes import draw_scene
 FIELD = "moves"
 # More than the third that a family should keep to, because a stock is only a sample of it.
 PATTERN_SHARE_MAX = 0.5
-Dealt = Mapping[str, Any]
+type Dealt = Mapping[str, Any]
 
 
 class LabPuzzle(QuestionType):

@@ -56,7 +56,7 @@ FAILURES: dict[type[Exception], str] = {
     ValueError: "a function is undefined for these values",
     TypeError: "a function or an operator got the wrong kind or number of values",
 }
-Values = Mapping[str, Value]
+type Values = Mapping[str, Value]
 
 
 @dataclass(slots=True)

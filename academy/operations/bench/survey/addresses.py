@@ -38,7 +38,7 @@ QUERIES = {  # with which a route is requested besides
     "/classes/<pk>/plan/add-page/": [f"page={LESSON}/{PAGE}"],
     "/lti/register/<token>/": [f"openid_configuration={lms.ADDRESS}"],
 }
-Values = dict[str, Any]
+type Values = dict[str, Any]
 
 
 class Address(NamedTuple):

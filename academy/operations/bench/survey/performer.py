@@ -14,7 +14,7 @@ from academy.jobs.queue import KINDS
 from academy.operations.bench.survey.probe import Probe, Row, log_in, measure
 
 BACKGROUND = ("papers", "variants", "mail")  # kinds of jobs for which nobody waits
-Fields = dict[str, Any]
+type Fields = dict[str, Any]
 
 
 class ActionFailed(Exception):

@@ -13,7 +13,7 @@ from django.test import Client
 from academy.accounts.models import User
 from academy.operations.bench.ledger import Cost, read_process_clock
 
-Row = dict[str, Any]
+type Row = dict[str, Any]
 
 
 class Probe:

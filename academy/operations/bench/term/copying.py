@@ -39,7 +39,7 @@ OWNERS = {
     "mail.Recipient": "user",
     "help_requests.HelpRequest": "user",
 }
-Maps = Mapping[Any, str]  # by model, a temporary table of (old id, owner of the copy, new id)
+type Maps = Mapping[Any, str]  # by model, a temporary table of (old id, owner of the copy, new id)
 
 
 @contextmanager

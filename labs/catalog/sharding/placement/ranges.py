@@ -8,7 +8,7 @@ the next border.
 from bisect import bisect_right
 from itertools import pairwise
 
-Borders = tuple[tuple[str, str], ...]
+type Borders = tuple[tuple[str, str], ...]
 LETTERS = "abcdefghijklmnopqrstuvwxyz"
 DIGITS = 13  # letters that count: 26 ** 13 is less than 2 ** 64
 LAST: int = 26**DIGITS

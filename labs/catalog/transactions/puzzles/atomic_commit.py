@@ -30,7 +30,7 @@ FAULTS = (
 )
 OUTCOMES = ("both abort", "only one books", "both book")
 TONES = dict(zip(NODES, "412", strict=True))
-Schedule = tuple[tuple[str, str], ...]
+type Schedule = tuple[tuple[str, str], ...]
 
 
 def name_node(id: str) -> str:
