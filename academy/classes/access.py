@@ -108,7 +108,7 @@ def may_watch(user: User, run: Run, played_in: int | None = None) -> bool:
     )
 
 
-def name_classes(asker: User) -> dict[int, str]:
+def name_classes(asker: User | None) -> dict[int, str]:
     """The open classes by id, named only if the asker is on their staff, or None: the operator."""
     names = dict(SchoolClass.objects.filter(archived_at=None).values_list("pk", "name"))
     if asker is None or asker.is_superuser:

@@ -292,3 +292,12 @@ def test_an_assistant_grants_a_date_from_a_request_or_passes_it_on(
     assert "1 passed on to you" in ines.get(overview).text
     assert "from students to answer" not in tara.get(overview).text
     assert "passed this on to the instructors" in hers.get(f"{overview}asked/").text
+
+
+def test_a_request_shows_what_was_granted_for_its_work(hers, ines, assistant, schedule, alice):
+    attempt = begin(schedule, alice)
+    url = ask(hers, find_link(hers, f"/attempts/{attempt.pk}/", "attempt"))
+    assert "Granted" not in ines.get(url).text
+    scheduling.override(schedule, alice, actor=assistant, reason="Ill", attempts_max=5)
+    page = ines.get(url).text
+    assert "by tara" in page and "5 attempts" in page

@@ -226,7 +226,8 @@ def test_the_receipt_returns_to_the_exam_after_a_late_match(
     assert poll in laptop.get(f"/attempts/{attempt.pk}/").text
     assert "HX-Refresh" not in laptop.get(poll)
     act(ines, exam, alice, "match", line=line.pk, reopen="on")
-    assert "HX-Refresh" in laptop.get(poll, headers={"HX-Request": "true"})
+    reopened = alice.attempts.get(continues=attempt)
+    assert laptop.get(poll, headers={"HX-Request": "true"}).url == f"/attempts/{reopened.pk}/"
 
 
 def test_only_an_instructor_decides_a_match(exam, line, ines, as_user, alice, bob):
