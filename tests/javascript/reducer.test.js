@@ -26,6 +26,7 @@ test("a message is in flight until it arrives or is dropped", () => {
   const states = [two, one, settle(one, 99), settle(one, 100)];
   const flights = states.map(({ flight }) => flight.map(({ seq }) => seq));
   assert.deepEqual(flights, [[1, 2], [2], [2], []]);
+  assert.deepEqual(EMPTY.flight, [], "scrubbing back needs the earlier state unchanged");
 });
 
 test("a timer is gone when it is due or cancelled, or its node stops", () => {
