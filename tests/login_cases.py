@@ -92,7 +92,8 @@ def answer_as_provider(server, claims, user_info=None, without=""):
     config |= {"userinfo_endpoint": f"{url}/userinfo"} if user_info else {}
     config.pop(without, None)
     basics = {"iss": url, "aud": "academy", "sub": "s-1", "exp": time.time() + 600}
-    tokens = {"access_token": "a", "id_token": jwt.encode(basics | claims, "k" * 32)}
+    key = jwt.Key.load("k" * 32, "HS256")
+    tokens = {"access_token": "a", "id_token": jwt.encode(basics | claims, key)}
     answers = {"/token": (200, tokens), "/userinfo": user_info}
     headers = {"Content-Type": "application/json"}
     server.instead = lambda path, body: (*answers.get(path, (200, config)), headers)

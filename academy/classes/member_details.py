@@ -38,9 +38,14 @@ ERASED = {
 
 
 def change(
-    school_class: SchoolClass, wanted: Iterable[tuple[Membership, Mapping[str, Any]]]
+    school_class: SchoolClass,
+    wanted: Iterable[tuple[Membership, Mapping[str, Any]]],
+    *,
+    is_late_news: bool = False,
 ) -> int:
-    """Set these fields, and return how many members changed. The caller holds the class's row."""
+    """Set these fields, and return how many members changed. The caller holds the class's row.
+    `is_late_news` says that they were true all along.
+    """
     changes = [
         (enrolment, differing)
         for enrolment, fields in wanted
@@ -53,7 +58,9 @@ def change(
     user_ids = [enrolment.user_id for enrolment, fields in changes if OF_RULES & fields.keys()]
     hold_attempts(school_class, user_ids)
     if moves := [(one, fields["section"]) for one, fields in changes if "section" in fields]:
-        signals.sections_changing.send(sender=Membership, school_class=school_class, moves=moves)
+        signals.sections_changing.send(
+            sender=Membership, school_class=school_class, moves=moves, is_late_news=is_late_news
+        )
     section_ids = {new.pk for _, new in moves if new} | {one.section_id for one, _ in moves}
     is_accommodated = any(OF_RULES & (fields.keys() - {"section"}) for _, fields in changes)
     bulk.update_rows(changes)
@@ -82,7 +89,7 @@ def update_guessed_lines(changes: Iterable[tuple[Membership, Mapping[str, Any]]]
 def fill_in(enrolment: Membership, source: RosterDetails) -> None:
     """Give a student the details that they lack, from their invitation or an earlier enrolment."""
     missing = {name: getattr(source, name) for name in ALL if not getattr(enrolment, name)}
-    change(enrolment.school_class, [(enrolment, missing)])
+    change(enrolment.school_class, [(enrolment, missing)], is_late_news=True)
 
 
 def exported(person: RosterDetails) -> list[str]:

@@ -67,7 +67,9 @@ def read_grade_table():
     for line, row in zip(lines, rows, strict=True):
         if row.unsettled:
             assert line["total %"] == ""
-            line["total %"] = "" if row.total is None else format_points(row.total * 100)
+            heads = ["total %", *(head for head in line if head.endswith(": category %"))]
+            for head, share in zip(heads, [row.total, *row.categories], strict=True):
+                line[head] = "" if share is None else format_points(share * 100)
     return lines
 
 

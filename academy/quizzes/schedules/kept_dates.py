@@ -21,9 +21,14 @@ REASON = "These are the dates from before the change of section."
 
 
 def keep_dates(
-    school_class: SchoolClass, moves: Sequence[tuple[Membership, Section | None]], **signal: Any
+    school_class: SchoolClass,
+    moves: Sequence[tuple[Membership, Section | None]],
+    is_late_news: bool = False,
+    **signal: Any,
 ) -> None:
-    """Receives `sections_changing`."""
+    """Receives `sections_changing`. With `is_late_news`, the students were in those sections all
+    along, so a closing that was never theirs is not kept.
+    """
     now, schedules = policy.now(), school_class.quiz_schedules.exclude(section_dates=None)
     users = [enrolment.user_id for enrolment, _ in moves]
     running = school_class.attempts.filter(user__in=users, state=State.IN_PROGRESS)
@@ -36,8 +41,10 @@ def keep_dates(
             override, placement = overrides.get(user), placed[schedule.pk, user]
             before = policy.of_schedule(schedule, override, placement)
             after = policy.of_schedule(schedule, override, move(placement, schedule, section))
+            if is_late_news and not before.goes_on(now):
+                continue
             is_writing = (schedule.quiz_id, user) in writing
-            if must_keep(before, after, enrolment, now, is_writing=is_writing):
+            if must_keep(before, after, enrolment.joined_at, now, is_writing=is_writing):
                 pin_dates(schedule, user, before, after, override)
 
 
@@ -49,17 +56,15 @@ def move(placement: Placement, schedule: QuizSchedule, section: Section | None) 
 
 
 def must_keep(
-    before: Policy, after: Policy, enrolment: Membership, now: datetime, *, is_writing: bool
+    before: Policy, after: Policy, joined_at: datetime, now: datetime, *, is_writing: bool
 ) -> bool:
-    """A date from before the student joined is not held against them, so it needs no keeping.
-    Nor does a closing that they got only because they had no section yet.
-    """
+    """A date from before the student joined is not held against them, so it needs no keeping."""
 
     def has_passed(at: datetime | None) -> bool:
-        return at is not None and enrolment.joined_at < at <= now
+        return at is not None and joined_at < at <= now
 
     if not before.goes_on(now):
-        return bool(enrolment.section_id) and has_passed(before.closes_at) and after.goes_on(now)
+        return has_passed(before.closes_at) and after.goes_on(now)
     return any(
         policy.gives_less(name, getattr(after, name), getattr(before, name))
         and (is_writing or has_passed(getattr(after, name)))

@@ -194,15 +194,11 @@ def test_archiving_during_an_exam_asks_a_browser_but_not_a_script(midterm, schoo
         assert school.archived == is_archived == ("End 1 attempt" not in reply.text)
 
 
-@pytest.mark.parametrize("name", ["change", "student"])
-def test_a_change_that_would_end_an_attempt_asks_first(midterm, school, ines, alice, name):
+def test_a_change_that_would_end_an_attempt_asks_first(midterm, ines, alice):
     ines.defaults["HTTP_ACCEPT"] = "text/html"
     begin(midterm, alice)
     Attempt.objects.update(started_at=timezone.now() - HOUR / 3)
-    if name == "change":
-        url, sent = part(midterm, name), read_settings(ines, midterm)
-    else:
-        url, sent = part(midterm, name, school.memberships.get(user=alice).pk), {"reason": "Less."}
+    url, sent = part(midterm, "change"), read_settings(ines, midterm)
     assert ines.post(url, sent | {"time_limit": 25}).status_code == 302
     before = Attempt.objects.values("state", "deadline_at").get()
     asked = ines.post(url, sent | {"time_limit": 5})

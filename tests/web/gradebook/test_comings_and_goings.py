@@ -9,7 +9,7 @@ import pytest
 from django.apps import apps
 from django.utils import timezone
 
-from academy.classes import members, sections
+from academy.classes import matching, members, sections
 from academy.classes.models import JoinMethod, Membership
 from academy.gradebook import categories, finalising, grid, letters, undecided
 from academy.learning.agendas import list_agendas
@@ -153,11 +153,12 @@ def test_a_move_to_a_section_that_has_closed_makes_no_zero(school, ines, alice):
     assert begin(exam, alice).deadline_at == exam.closes_at
 
 
-def test_a_first_section_gives_its_dates_even_after_the_class_has_closed(school, ines, alice):
+def test_a_late_match_gives_the_dates_of_the_rosters_section(school, alice):
     exam = set_closing(school, 1)
     morning = add_section(exam, 5)
+    line = school.invitations.create(username="alice", section=morning)
     travel(2 * HOUR)
-    move(ines, school, alice, morning)
+    matching.confirm(line, alice.memberships.get())
     assert read_cells(school, alice) == [None]
     assert begin(exam, alice).deadline_at == morning.quiz_dates.get().closes_at
 

@@ -18,7 +18,7 @@ from academy.audit.models import Entry
 from academy.classes import members
 from academy.classes.models import JoinMethod, Membership
 from academy.lti.models import Course, Identity, Platform
-from academy.lti.protocol import keys, registration, remote, services
+from academy.lti.protocol import registration, remote, services
 from academy.quiz_management import scheduling
 from academy.runtime.log_masking import masked
 from academy.site.refusals import Refused
@@ -31,6 +31,8 @@ from tests.quiz_source import VOTES, quiz_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 FRAME = {"Sec-Fetch-Dest": "iframe"}
+
+SECRET = jwt.Key.load("k" * 32, "HS256")
 
 
 def refusal(response):
@@ -87,7 +89,7 @@ def test_tokens_that_are_wrong_are_refused_with_their_reason(client, lms):
     form = begun(client, lms)
     good = jwt.decode(form["id_token"], options={"verify_signature": False})
     header = {"kid": jwt.get_unverified_header(form["id_token"])["kid"]}
-    private, other = (keys.loaded(key_pair(name)[0])[0] for name in ("usual", "site"))
+    private, other = (jwt.Key.load(key_pair(name)[0], "RS256") for name in ("usual", "site"))
 
     def posted(changes, key=private, algorithm="RS256"):
         claims = {name: value for name, value in (good | changes).items() if value is not None}
@@ -113,7 +115,7 @@ def test_tokens_that_are_wrong_are_refused_with_their_reason(client, lms):
         assert reason in refusal(posted(changes)), changes
     assert "Signature" in refusal(posted({}, other))
     assert "alg" in refusal(posted({}, None, "none"))
-    assert "alg" in refusal(posted({}, "k" * 32, "HS256"))
+    assert "alg" in refusal(posted({}, SECRET, "HS256"))
     assert "not valid" in refusal(client.post("/lti/launch/", form | {"id_token": "x"}))
     assert "expired" in refusal(client.post("/lti/launch/", form | {"state": "x"}))
     a_little_ahead = {"iat": int(time.time()) + 30, "name": "Ja\0ne", f"{CLAIM}roles": "odd"}
@@ -134,7 +136,7 @@ def test_a_new_key_of_the_platform_is_fetched_but_not_for_every_bad_token(client
     launch(client, lms)
     form = begun(client, lms)
     for kid in "abc":
-        forged = jwt.encode({}, "k" * 32, headers={"kid": kid})
+        forged = jwt.encode({}, SECRET, headers={"kid": kid})
         assert "key" in refusal(client.post("/lti/launch/", form | {"id_token": forged}))
     assert lms.requests.count(("GET", "/jwks")) == 3
 

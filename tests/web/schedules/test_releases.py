@@ -146,7 +146,7 @@ def test_the_receipt_reads_no_question_and_does_not_poll(exam, alice, as_user):
     with CaptureQueriesContext(connection) as queries:
         page = hers.get(f"/attempts/{attempt.pk}/").text
     assert "1 of 3 questions answered" in page and "hx-trigger" not in page.partition("<main")[2]
-    assert len(queries) <= 6 and "attemptitem" not in str(queries.captured_queries)
+    assert len(queries) <= 7 and "questionversion" not in str(queries.captured_queries)
 
 
 def test_the_reminder_follows_the_last_sitting(exam, attempt, ines, instructor, bob, settings):

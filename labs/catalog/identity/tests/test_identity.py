@@ -74,11 +74,12 @@ def test_an_id_token_is_accepted_exactly_when_pyjwt_accepts_its_claims():
     """OpenID Connect Core 1.0, section 3.1.3.7, steps 2, 3, 6 and 9."""
     now, accepted = int(time.time()), 0
     parties = ("provider", "somebody")
+    keys = {party: jwt.Key.load(party * 4, "HS256") for party in parties}
     for signer, iss, aud, left in product(parties, parties, ("mail", "payroll"), (3600, 0)):
-        real = jwt.encode({"iss": iss, "aud": aud, "exp": now + left}, signer * 4, "HS256")
+        real = jwt.encode({"iss": iss, "aud": aud, "exp": now + left}, keys[signer], "HS256")
         try:
             valid = bool(
-                jwt.decode(real, "provider" * 4, ["HS256"], audience="mail", issuer="provider")
+                jwt.decode(real, keys["provider"], ["HS256"], audience="mail", issuer="provider")
             )
         except jwt.InvalidTokenError:
             valid = False
