@@ -51,6 +51,11 @@ def travel_logged_in(client, to: datetime | timedelta | str, *, tick: bool = Tru
     client.force_login(user)
 
 
+def follow_machine() -> None:
+    """For a test that compares the time with that of Redis or another program."""
+    apply(Setting())
+
+
 def reset() -> None:
     apply(USUAL)
 

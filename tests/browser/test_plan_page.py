@@ -89,7 +89,8 @@ def test_a_running_term_on_a_phone(live_site, new_context):
 
     page.goto(home)
     page.get_by_role("link", name="bob joined late").click()
-    page.get_by_label("Set a date to catch up").check()
+    page.locator("[name=until]").fill(f"{date.today() + timedelta(days=7)}T12:00")
+    page.get_by_label("Reason").fill("Joined late")
     assert violations(page, "catching up") == []
     page.get_by_label("Reason").press("Enter")
     expect(page.get_by_text("bob has until")).to_be_visible(timeout=30_000)

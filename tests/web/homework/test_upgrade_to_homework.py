@@ -36,7 +36,9 @@ DAY = timedelta(days=1)
 @cache
 def load_removal():
     loader = MigrationLoader(None)
-    before = loader.project_state(("quizzes", "0040_convert_assessments"))
+    before = loader.project_state(
+        [("quizzes", "0040_convert_assessments"), *loader.graph.leaf_nodes("lessons")]
+    )
     return loader.get_migration("quizzes", "0041_remove_older_rules"), before.apps
 
 

@@ -16,6 +16,7 @@ from academy.version import VERSION
 from labs import runs
 from labs.live import stream, telemetry
 from labs.live.telemetry import flush
+from tests import clock
 
 BEARER = {"Authorization": "Bearer sesame"}
 FORKING_WORKER = """
@@ -40,6 +41,7 @@ os._exit(0)
 @pytest.fixture(autouse=True)
 def unmeasured(db, settings, monkeypatch):
     """Without what this process has measured before."""
+    clock.follow_machine()
     settings.METRICS_TOKEN = "sesame"
     flush()
     monkeypatch.setattr(telemetry, "flush", lambda: None)
