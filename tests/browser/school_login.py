@@ -3,11 +3,14 @@
 import pytest
 from django.core.cache import cache
 
+from tests import clock
+
 SOON = {"timeout": 30_000}
 
 
 @pytest.fixture
 def site(served, issuer, settings, page):
+    clock.follow_machine()  # as the provider does
     settings.OIDC_ISSUER, settings.OIDC_NAME = issuer, "School ID"
     settings.OIDC_CLIENT_ID, settings.OIDC_CLIENT_SECRET = "academy", "client-secret-1"
     page.context.clear_cookies()

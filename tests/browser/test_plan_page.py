@@ -93,7 +93,7 @@ def test_a_running_term_on_a_phone(live_site, new_context):
     page.get_by_label("Reason").fill("Joined late")
     assert violations(page, "catching up") == []
     page.get_by_label("Reason").press("Enter")
-    expect(page.get_by_text("bob has until")).to_be_visible(timeout=30_000)
+    expect(page.get_by_text("bob can earn full marks until")).to_be_visible(timeout=30_000)
 
     student = new_context(**phone).new_page()
     log_in(student, live_site, bob)
