@@ -1,4 +1,4 @@
-"""What lessons ask of the site, because they know no classes, plans or attempts."""
+"""Hooks into the site, because lessons know nothing of classes, plans or attempts."""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,4 @@
-"""What accounts ask of classes, quizzes and LTI, which they may not import."""
+"""Hooks into classes, quizzes and LTI, which this package may not import."""
 
 from datetime import datetime
 from typing import Any, Protocol

@@ -1,4 +1,4 @@
-"""What the gradebook asks of LTI, which it may not import."""
+"""Hooks into LTI, which this package may not import."""
 
 from labs.hooks import Hook
 

@@ -1,4 +1,4 @@
-"""Who may grant what. Instructors grant everything, and assistants only dates for homework."""
+"""Instructors can grant every exception, and assistants only dates for homework."""
 
 from academy.classes.access import Access
 from academy.classes.models import SchoolClass

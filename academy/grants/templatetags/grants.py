@@ -12,6 +12,7 @@ from academy.grants.rights import may_grant
 from academy.planning.terms import Term
 from academy.quiz_management.scheduling import is_different
 from academy.quizzes.models import QuizSchedule
+from academy.quizzes.schedules import policy
 
 register = template.Library()
 
@@ -34,7 +35,7 @@ def link_to_grant(
 
 @register.inclusion_tag("grants/granted.html")
 def show_granted(student: Membership, schedule: QuizSchedule) -> dict[str, Any]:
-    newest = schedule.overrides.filter(user=student.user_id).order_by("pk").last()
+    newest = policy.override_of(schedule, student.user_id)
     return {"class": schedule.school_class, "override": newest if is_different(newest) else None}
 
 

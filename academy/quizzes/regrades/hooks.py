@@ -1,4 +1,4 @@
-"""What regrades ask of the gradebook, which they may not import."""
+"""Hooks into the gradebook, which this package may not import."""
 
 from contextlib import AbstractContextManager
 
