@@ -23,7 +23,14 @@ SWALLOW = f"try:\n    for _ in range(10**11): pass{MARK}\nexcept BaseException: 
 SWALLOW_AGAIN = "while True:\n    " + SWALLOW.replace("\n", "\n    ")
 LEAK = f"globals().setdefault('kept', []).append(bytes(10 << 20)){MARK}"
 HUGE = f"b'x' * (200 << 20){MARK}"
-SMALL = f"self.kept = ()\nfor n in range(10**7): self.kept = (self.kept, 'x' * 200 + str(n)){MARK}"
+# Small objects can leave no room for a traceback, and only the watchdog knows the line then. So they
+# are kept from the moment at which it has seen that line.
+SMALL = (
+    "import sys; from labs.budget.steps import watchdog; [step] = watchdog.steps.values()\n"
+    "here, self.kept = sys._getframe(), ()\n"
+    "for n in range(10**9): self.kept = (self.kept, 'x' * 200 + str(n)) "
+    f"if (__file__, here.f_lineno) in step.frames else (){MARK}"
+)
 SPIN = "import time\nend = time.thread_time() + {}\nwhile time.thread_time() < end: pass" + MARK
 HANG_S = 60
 needs_limit = pytest.mark.skipif(not memory.CAN_LIMIT, reason="needs Linux")
