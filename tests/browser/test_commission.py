@@ -77,7 +77,7 @@ def test_a_visitor_draws_from_nothing_adapts_and_decides(page, live_site, monkey
     fill(page, "gateway", requests=2, burst=2)
     fill(page, "service", machines=2)
     fill(page, "cache", ttl_s=600)
-    fill(page, "database", replicas=1, synchronous=True)
+    fill(page, "database", replicas=1, failover="majority", witness="london")
     fill(page, "service-provider", timeout_ms=300, fallback=True)
     press(page, "Test my design")
     expect(page.get_by_text("Missed: The machine with the records dies")).to_be_visible(**SIMULATED)

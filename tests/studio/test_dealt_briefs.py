@@ -15,7 +15,7 @@ from labs.catalog.studio.design import Change, Design, changed, plain, read
 from labs.studio import library
 from labs.studio.dealt import certification, pools
 from labs.studio.dealt.stories import tell_change
-from labs.studio.dealt.traits import ALL_MOVES, DEALT_TRAITS, VALUES
+from labs.studio.dealt.traits import ALL_MOVES, DEALT_TRAITS, SAFETY_MOVES, VALUES
 from labs.studio.dealt.witnesses import Sizes, make_design
 from labs.studio.judge import judge, mark_strictly
 from labs.studio.ladder import list_open
@@ -58,6 +58,31 @@ def test_a_brief_with_a_needless_move_is_not_certified(monkeypatch):
     monkeypatch.setitem(values, "home", values["overseas"])
     with pytest.raises(certification.NotCertified, match="without the move cdn"):
         certification.certify(SIMPLEST.traits)
+
+
+def test_every_brief_tests_for_split_brain_and_pays_for_a_majority():
+    for instance in INSTANCES:
+        brief = instance.make_brief()
+        assert "never have two versions" in brief.story and brief.objectives.no_split_brain
+        assert "cut-leader" in {one.what for day in brief.days for one in day.incidents}
+        [database] = [one for one in instance.make_witness().boxes if one.part == "database"]
+        assert (database["failover"], database["witness"]) == ("majority", "london")
+
+
+@pytest.mark.parametrize(
+    ("lacking", "name", "harm"),
+    [
+        ("majority", "partition", "two leaders at once"),
+        ("majority", "partition", "of the acknowledged writes"),
+        ("standby", "zone", "workers were too late"),
+    ],
+)
+def test_a_design_without_a_safeguard_breaks_its_clients_promise(lacking, name, harm):
+    instance = next(one for one in GRADED if "standby" in one.traits.moves)
+    brief = instance.make_brief()
+    design = make_design(brief, instance.traits.moves - {lacking}, instance.sizes)
+    scenario, run = Trials(brief, brief.seeds, None, {}).find_miss(design, [name])
+    assert scenario.name == name and harm in run.result.text
 
 
 def test_marks_have_sixty_different_answers_that_practice_never_shows():
@@ -139,7 +164,8 @@ def test_a_story_has_every_judged_number_and_names_no_component():
             wanted += [f"{day.p99_ms / 1000:g} seconds"] if day.p99_ms else []
             wanted += [f"after {day.recovery_s} seconds"] if day.recovery_s else []
             if incident.what == "dead-zone":
-                wanted += [f"returns after {day.seconds - incident.at_s} seconds"]
+                wanted += [f"power for {day.seconds - incident.at_s} seconds"]
+            wanted += ["lose touch"] * (incident.what == "cut-leader")
         assert not brief.not_judged, "The story must tell what the judge assumes."
         assert [words for words in wanted if words not in brief.story] == []
         assert not COMPONENTS.search(" ".join([brief.story, *(day.title for day in brief.days)]))
@@ -231,8 +257,8 @@ def test_everything_on_earns_under_a_fifth_even_at_the_best_sizes():
 @pytest.mark.full
 @pytest.mark.parametrize("paid", [{"cache", "queue", "cdn"}, {"cache", "cdn"}], ids=len)
 def test_one_good_design_for_every_brief_earns_little(paid):
-    """It makes each move that costs no rent, with a timeout between those of the two partners."""
-    moves = {"follower", "fleet", "zones", "retries", "fallback", *paid}
+    """It has a majority, each move that costs no rent, and a timeout that suits both partners."""
+    moves = {*SAFETY_MOVES, "fleet", "zones", "retries", "fallback", *paid}
     marks = [compute_mark(one, moves, Sizes(2, "small", 1), timeout_ms=600) for one in GRADED]
     print(f"generic, with {sorted(paid)}: mean {mean(marks):.1f}, {marks.count(100)} pass")
     assert mean(marks) < 10

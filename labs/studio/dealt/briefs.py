@@ -21,12 +21,14 @@ from labs.studio.dealt.traits import Traits
 SLUG = "dealt"
 HOME, OVERSEAS = "london", "sydney"
 PAYMENT = "payment"
-STALE_S, LATER_S, KEYS = 600, 30, 10
+STALE_S, LATER_S, KEYS = 600, 10, 10
 RUSH = Incident(what="spike", times=3, at_s=1, rise_s=6)
 FLOOD = Incident(what="flood", times=5, at_s=1)
 SLOW_PAYMENT_TIMES, SLOW_PARTNER_TIMES = 30, 50
 RUSH_P99_MS, OUTAGE_P99_MS = 2_500, 4_500
-OUTAGE_SCENARIO_S, RECOVERY_S, OUTAGE_AVAILABILITY_PERCENT = 8, 4, 40
+RECOVERY_S, OUTAGE_AVAILABILITY_PERCENT = 4, 40
+OUTAGE_S = 6
+POWER_CUT_S = LATER_S + 4  # so queued jobs cannot wait for the workers of the lost zone
 OUTAGES = {
     "crash": ("The machine with the records dies", Incident(what="crash", of="database")),
     "zone": ("A data centre loses power", Incident(what="dead-zone")),
@@ -110,9 +112,11 @@ def _make_scenarios(traits: Traits, business: Business) -> Iterator[Scenario]:
         yield Scenario(
             name="bots", title="The scripts arrive", hidden=False, seconds=5, incidents=(FLOOD,)
         )
-    if traits.outage == "partition":  # which a database that never fails over would survive
-        yield _make_outage("crash")
-    yield _make_outage(traits.outage, may_be_noticed=traits.outage != "crash")
+    if traits.outage == "zone":
+        yield _make_outage("zone", POWER_CUT_S)
+    else:
+        yield _make_outage("crash", OUTAGE_S, may_be_noticed=traits.outage == "pause")
+    yield _make_outage("partition", OUTAGE_S)
 
 
 def _slow_down(provider: str, times: int, title: str) -> Scenario:
@@ -121,13 +125,13 @@ def _slow_down(provider: str, times: int, title: str) -> Scenario:
     return Scenario(name=name, title=title, hidden=False, seconds=5, incidents=(incident,))
 
 
-def _make_outage(name: str, may_be_noticed: bool = True) -> Scenario:
+def _make_outage(name: str, lasts_s: int, may_be_noticed: bool = True) -> Scenario:
     title, incident = OUTAGES[name]
     return Scenario(
         name=name,
         title=title,
         hidden=False,
-        seconds=OUTAGE_SCENARIO_S,
+        seconds=incident.at_s + lasts_s,
         incidents=(incident,),
         p99_ms=OUTAGE_P99_MS,
         availability_percent=OUTAGE_AVAILABILITY_PERCENT if may_be_noticed else None,

@@ -33,6 +33,7 @@ TESTED_BY = {
     "follower": "crash",
     "retries": "crash",
     "zones": "zone",
+    "standby": "zone",
     "majority": "partition",
 }
 

@@ -24,8 +24,9 @@ PROMISES = (
     "twice, nobody may be charged twice, and we must never have two versions of our records. We "
     "can pay ${budget:,} a month, of which about ${egress} will go on sending the {picture.name}s."
 )
+PARTITION = "can also keep running, but lose touch with any others that hold them"
 RECOVERY = (
-    "Then answers may take {outage_p99_s:g} seconds, and {outage_failures} % of the requests may "
+    "answers may take {outage_p99_s:g} seconds, and {outage_failures} % of the requests may "
     "fail, but we must be answering again after {recovery_s} seconds."
 )
 # What follows the client's own sentences about the value of a trait.
@@ -41,11 +42,12 @@ SHARED = {
     "none": "Apart from that, one day is like the next.",
     "rush": "Answers may then take {rush_p99_s:g} seconds.",
     "crash": "Last year the machine that held our records died. When that happens again, answers "
-    "may take {outage_p99_s:g} seconds, but we must answer as many people as on any other day.",
-    "zone": f"Any one data centre in London can lose its power. {RECOVERY} The power returns "
-    "after {outage_s} seconds, and any work that was waiting in that data centre carries on.",
-    "partition": "The machine that holds our records can die. It can also keep running, but lose "
-    f"touch with any others that hold them. {RECOVERY}",
+    "may take {outage_p99_s:g} seconds, but we must answer as many people as on any other day. "
+    f"The machine that holds our records {PARTITION}. Then {RECOVERY}",
+    "zone": "Any one data centre in London can lose its power for {power_cut_s} seconds. The "
+    f"machine that holds our records {PARTITION}. In both cases, {RECOVERY}",
+    "pause": f"The machine that holds our records can die. It {PARTITION}. In both cases, "
+    f"{RECOVERY}",
 }
 
 
@@ -119,7 +121,7 @@ def _list_numbers(brief: Brief) -> dict[str, object]:
         "flood_times": briefs.FLOOD.times,
         "outage_p99_s": briefs.OUTAGE_P99_MS / 1000,
         "outage_failures": 100 - briefs.OUTAGE_AVAILABILITY_PERCENT,
-        "outage_s": briefs.OUTAGE_SCENARIO_S - brief.days[-1].incidents[0].at_s,
+        "power_cut_s": briefs.POWER_CUT_S,
         "recovery_s": briefs.RECOVERY_S,
     }
 

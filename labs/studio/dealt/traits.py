@@ -36,11 +36,14 @@ VALUES = {
     "outage": {
         "crash": Value("a crash that nobody may notice", "retries"),
         "zone": Value("a lost zone", "zones"),
-        "partition": Value("a network partition", "majority"),
+        "pause": Value("a crash that may be noticed"),
     },
 }
-FOLLOWER = "follower"  # the move that every outage calls for
-ALL_MOVES = frozenset({FOLLOWER, *(v.move for one in VALUES.values() for v in one.values())} - {""})
+# Every client forbids lost writes and split brain, so every brief calls for these.
+SAFETY_MOVES = frozenset({"follower", "majority"})
+STANDBY = "standby"  # a second worker, which a queue needs if a zone can be lost
+TRAIT_MOVES = frozenset(value.move for one in VALUES.values() for value in one.values()) - {""}
+ALL_MOVES = SAFETY_MOVES | TRAIT_MOVES | {STANDBY}
 LATE_MOVES = frozenset({"cdn", "fleet", "limiter", "zones"})  # taught after lesson 8.6
 
 
@@ -54,8 +57,8 @@ class Traits(NamedTuple):
 
     @property
     def moves(self) -> frozenset[str]:
-        moves = (VALUES[name][value].move for name, value in self._asdict().items())
-        return frozenset({FOLLOWER, *moves} - {""})
+        moves = {VALUES[name][value].move for name, value in self._asdict().items()} - {""}
+        return SAFETY_MOVES | moves | ({STANDBY} if {"queue", "zones"} <= moves else set())
 
     @property
     def is_easy(self) -> bool:
@@ -63,10 +66,10 @@ class Traits(NamedTuple):
 
     @property
     def is_graded(self) -> bool:
-        """Instances for marks have a surge and five or six moves, so they are about equally hard.
-        Those with fewer or more are left for practice.
+        """Instances for marks have a surge and one or two of these three moves, so they are about
+        equally hard. The others are left for practice.
         """
-        return self.surge != "none" and len(self.moves) in (5, 6)
+        return self.surge != "none" and len(self.moves & {"queue", "fallback", "cdn"}) in (1, 2)
 
     @property
     def number(self) -> int:

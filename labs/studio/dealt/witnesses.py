@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import Design, Settings, read_design
 from labs.studio.dealt.briefs import HOME, PAYMENT, STALE_S
-from labs.studio.dealt.traits import FOLLOWER
+from labs.studio.dealt.traits import STANDBY
 from labs.studio.edits import COLUMN
 
 ROW = 160
@@ -62,7 +62,7 @@ def _list_components(brief: Brief, moves: Set[str], sizes: Sizes) -> dict[str, d
 
     zones = ZONES if "zones" in moves else None
     database: Settings = {"size": sizes.database if "cores" in moves else "small"}
-    if FOLLOWER in moves:
+    if "follower" in moves:
         database |= {"replicas": 1, "synchronous": True}
     if "majority" in moves:
         database |= {"failover": "majority", "witness": HOME}
@@ -79,7 +79,9 @@ def _list_components(brief: Brief, moves: Set[str], sizes: Sizes) -> dict[str, d
             "cache", "Cache", zones and zones[: sizes.caches], machines=sizes.caches, ttl_s=STALE_S
         ),
         "queue": make("queue", "Queue"),
-        "workers": make("workers", "Workers"),
+        "workers": make("workers", "Workers", zones, machines=2)
+        if STANDBY in moves
+        else make("workers", "Workers"),
         "partner": make("provider", partner.capitalize(), provider=partner),
         PAYMENT: make("provider", "Payment", provider=PAYMENT),
     }
