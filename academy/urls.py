@@ -2,7 +2,7 @@ from django.contrib import admin
 from django.urls import include, path
 
 from academy.brand.views import edit_brand
-from academy.learning import topic_views
+from academy.learning import practice, topic_views
 from academy.learning import views as learning
 from academy.site.dashboard import show_administration
 
@@ -39,6 +39,8 @@ urlpatterns = [
     path("", learning.home, name="home"),
     path("start/", learning.start, name="start"),
     path("progress/", learning.show_progress, name="progress"),
+    path("practice/", practice.show_practice, name="practice"),
+    path("practice/<slug:kind>/", practice.show_practice, name="practice"),
     path("topics/<slug:slug>/", topic_views.show_topic, name="topic"),
     path("topics/<slug:slug>/review/", topic_views.begin_topic_review, name="topic_review"),
     path("path/", include("academy.learning.urls")),

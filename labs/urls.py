@@ -1,4 +1,5 @@
 from django.urls import path
+from django.views.generic import RedirectView
 
 from labs.consumers import RunConsumer
 from labs.pages import compare, hosts, lab, pictures, real, runs, sweeps, traces
@@ -6,7 +7,7 @@ from labs.pages import compare, hosts, lab, pictures, real, runs, sweeps, traces
 app_name = "labs"
 
 urlpatterns = [
-    path("labs/", lab.labs, name="labs"),
+    path("labs/", RedirectView.as_view(url="/practice/labs/"), name="labs"),
     path("labs/<slug:slug>/", lab.lab, name="lab"),
     path("labs/<slug:slug>/runs/", lab.create_run, name="create_run"),
     path("labs/<slug:slug>/compare/", compare.start_pair, name="start_pair"),

@@ -1,4 +1,5 @@
 from django.urls import include, path
+from django.views.generic import RedirectView
 
 from academy.exercises import actions, remote, tokens, views
 
@@ -16,7 +17,7 @@ workspace = [
 ]
 
 urlpatterns = [
-    path("exercises/", views.track, name="track"),
+    path("exercises/", RedirectView.as_view(url="/practice/exercises/"), name="track"),
     path("exercises/<slug:slug>/", include(workspace)),
     path("exercises/<slug:slug>/schedule/", actions.check_schedule, name="schedule"),
     path("exercises/<slug:slug>/solution/", views.solution, name="solution"),

@@ -23,25 +23,16 @@ from labs.exercises import program_files, registry, starters
 from labs.exercises.solutions import read_annotations, split_solution
 from labs.exercises.starter_folders import build_folder
 from labs.live import sandbox_workers
-from labs.pages.cards import Card, in_course_order
+from labs.pages.cards import Card
 from labs.pages.player import player_context
 from labs.places import Kind, Place
 from labs.sandbox.student import INTERFACE
+from labs.users import AnyUser
 from lessons.questions.programs import find_module
 
 
-@require_safe
-@never_cache
-def track(request: HttpRequest) -> HttpResponse:
-    standings = progress.standings(request.user).values()
-    page = {
-        "exercises": in_course_order(card(one) for one in standings if not one.is_bug),
-        "bugs": in_course_order(card(one) for one in standings if one.is_bug),
-        "passed": sum(one.passed for one in standings),
-        "total": len(standings),
-        "sandbox": sandbox_workers.status(),
-    }
-    return render(request, "exercises/track.html", page)
+def list_cards(user: AnyUser) -> list[Card]:
+    return [card(standing) for standing in progress.standings(user).values()]
 
 
 def card(standing: progress.ExerciseProgress) -> Card:
@@ -55,6 +46,7 @@ def card(standing: progress.ExerciseProgress) -> Card:
         lessons=exercise.lessons,
         state=standing.words,
         done=standing.passed,
+        is_bug=standing.is_bug,
     )
 
 

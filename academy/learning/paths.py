@@ -245,6 +245,10 @@ class Path:
         pages = (Place(place).page for place, _ in done.tried[user])
         return bool(done.briefs[user]) or any(map(NUMBER.match, pages))
 
+    def has_read_about(self, concept: Concept) -> bool:
+        shape = self.shapes.get(concept.lesson)
+        return bool(shape and (concept.lesson, shape.within.get(concept.section)) in self.read)
+
     @cached_property
     def last_place(self) -> tuple[str, str] | None:
         """The number of the lesson and the id of the section in which the reader stopped."""
@@ -396,7 +400,7 @@ class Path:
         return self.user.is_authenticated and not all(map(self.is_done, pages))
 
     def find_turn(self, line: Line) -> Turn:
-        """The route's last task can be opened from its gallery, long before the final is due."""
+        """The route's last task can be opened from Practice, long before the final is due."""
         at = next((n for n, step in enumerate(self.steps) if step.line == line), None)
         if at is not None:
             turn = self.turn_between(self.steps[:at], self.steps[at + 1 :])
@@ -413,7 +417,7 @@ class Path:
 
     def find_way_back(self, line: Line) -> Turn:
         """From a page or a quiz off the route, to where the route passes it. A task is often opened
-        from a gallery, so it leads to wherever the student is, if the site knows that.
+        from Practice, so it leads to wherever the student is, if the site knows that.
         """
         is_located = self.user.is_authenticated or self.last_place is not None
         follows_course = line.kind in ("page", "quiz") or not is_located

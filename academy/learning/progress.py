@@ -19,6 +19,7 @@ from academy.learning.agendas import UNFOLDED_MAX, Agenda, Group, list_agendas
 from academy.learning.paths import Path
 from academy.learning.summaries import Summary
 from academy.oncall.models import OWN, Shift
+from academy.oncall.nights.histories import History, read_history
 from academy.quizzes.marking.mastery import LEVELS, Level, Mastery
 from academy.studio import board
 from academy.studio.chapters.shops import Shop, index_by_slug, is_chapter, make_shop
@@ -48,7 +49,7 @@ class GradedWork(Group):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LabWork:
-    """The student's progress in one of the labs under Labs."""
+    """The student's progress in one lab."""
 
     card: Card
     challenge_count: int
@@ -153,6 +154,12 @@ class Progress:
         return self.shop_board and lay_out(read_design(self.shop_board["design"]))
 
     @cached_property
+    def pager(self) -> History | None:
+        """The nights at the student's shop, once they are open."""
+        history = read_history(self.path.user, self.shop) if self.path.user.pk else None
+        return history if history and history.is_open else None
+
+    @cached_property
     def exercises(self) -> list[ExerciseProgress]:
         """Those that the student has begun, in the order of the track."""
         user = self.path.user
@@ -220,7 +227,5 @@ class Progress:
         return [
             concept
             for concept in path.concepts
-            if concept.slug not in path.results.mastery
-            and (shape := path.shapes.get(concept.lesson))
-            and (concept.lesson, shape.within.get(concept.section)) in path.read
+            if concept.slug not in path.results.mastery and path.has_read_about(concept)
         ]

@@ -83,6 +83,10 @@ class Summary:
         return count_minutes(self.steps)
 
     @property
+    def minutes_done(self) -> int:
+        return self.minutes - self.minutes_left
+
+    @property
     def minutes_left(self) -> int:
         return count_minutes(self.left)
 

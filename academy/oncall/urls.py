@@ -1,4 +1,5 @@
 from django.urls import include, path
+from django.views.generic import RedirectView
 
 from academy.oncall import views
 from academy.oncall.nights import views as nights
@@ -15,7 +16,7 @@ of_a_shift = [
 ]
 
 urlpatterns = [
-    path("on-call/", views.show_incidents, name="incidents"),
+    path("on-call/", RedirectView.as_view(url="/practice/incidents/"), name="incidents"),
     path("on-call/start/", views.start, name="start"),
     path(f"on-call/incidents/{OWN_SHOP}/", nights.show_nights, name="nights"),
     path(f"on-call/incidents/{OWN_SHOP}/search/", nights.search, name="search"),

@@ -1,4 +1,4 @@
-"""The gallery of incidents, and the pages and forms of a shift. In their addresses, `id` is the
+"""The cards of incidents, and the pages and forms of a shift. In their addresses, `id` is the
 shift and `pk` is its attempt, if it has one.
 """
 
@@ -19,7 +19,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from academy.accounts.guests import ensure_user
 from academy.classes.access import access, is_somebody
 from academy.oncall import console, forms, pages, shifts
-from academy.oncall.models import HANDLED, OWN, SOLVED, Night, Shift
+from academy.oncall.models import OWN, SOLVED, Shift
 from academy.quizzes.models import Attempt, AttemptItem, State
 from academy.quizzes.pages.lost_session import LoginNeeded
 from academy.quizzes.schedules import visibility
@@ -28,13 +28,12 @@ from academy.web.local_addresses import keep_local
 from labs import runs
 from labs.catalog.studio import LAB, board
 from labs.engine.errors import ParameterError
-from labs.pages.cards import Card, in_course_order
+from labs.pages.cards import Card
 from labs.studio.incidents import files, judge
 from labs.studio.incidents.actions import split_by_machine, write_script
 from labs.users import AnyUser, require_user
 
 NOT_YOURS = "This night does not exist, or it is not yours."
-SHOP_SUMMARY = "We search for a fault that breaks your own design, and then your pager rings."
 LISTED_MAX = 10  # of a student's nights with one incident
 
 
@@ -60,27 +59,21 @@ def find_shift(user: AnyUser, id: uuid.UUID, pk: uuid.UUID | None, or_staff: boo
     return shift
 
 
-@require_safe
-@never_cache
-def show_incidents(request: HttpRequest) -> HttpResponse:
-    own = Shift.objects.filter(user=request.user.pk).values_list("slug", flat=True)
+def list_cards(user: AnyUser) -> list[Card]:
+    own = Shift.objects.filter(user=user.pk).values_list("slug", flat=True)
     started, solved = set(own), set(own.filter(OWN, SOLVED))
-    if Night.objects.filter(HANDLED, user=request.user.pk, closed_at__isnull=False).exists():
-        solved.add(files.OWN_SHOP)
-    rows = [(slug, one.title, one.summary) for slug, one in files.load_library().items()]
-    cards = (
+    return [
         Card(
             kind="incident",
             slug=slug,
             url=reverse("oncall:incident", args=[slug]),
-            title=title,
-            summary=summary,
+            title=incident.title,
+            summary=incident.summary,
             state="Solved" if slug in solved else "Started" if slug in started else "",
             done=slug in solved,
         )
-        for slug, title, summary in (*rows, (files.OWN_SHOP, files.OWN_SHOP_TITLE, SHOP_SUMMARY))
-    )
-    return render(request, "oncall/incidents.html", {"cards": in_course_order(cards)})
+        for slug, incident in files.load_library().items()
+    ]
 
 
 def find_incident(slug: str) -> files.Incident:
@@ -109,7 +102,7 @@ def start(request: HttpRequest) -> HttpResponse:
         return redirect(shifts.start(ensure_user(request), slug))
     except Refused as refused:
         messages.error(request, str(refused))
-        return redirect("oncall:incidents")
+        return redirect("practice", "incidents")
 
 
 @require_safe

@@ -36,7 +36,7 @@ OWN_PATHS = ("/admin/", "/accounts/", "/lti/", "/theme/")
 OWN_MODULES = ("academy.student_view.", "lessons.authoring.")
 # A lab plays over a websocket, whose run needs an owner that outlasts the request. So of the labs'
 # views only these get the stand-in.
-LAB_PAGES = ("labs", "lab", "runs", "import")
+LAB_PAGES = ("lab", "runs", "import")
 
 type View = Callable[[HttpRequest], HttpResponse]
 

@@ -29,7 +29,7 @@ from labs.studio import library
 
 
 def tells_refusal(view: View) -> View:
-    """A refusal becomes a message on the page of the design, or on that of the studio."""
+    """A refusal becomes a message on the page of the design, or above the briefs."""
 
     @wraps(view)
     def told(request: HttpRequest, *workspace: Workspace) -> HttpResponse:
@@ -37,7 +37,7 @@ def tells_refusal(view: View) -> View:
             return view(request, *workspace)
         except Refused as refused:
             messages.error(request, str(refused))
-            return redirect(workspace[0].url if workspace else "studio:studio")
+            return redirect(workspace[0].url) if workspace else redirect("practice", "briefs")
 
     return told
 
@@ -108,7 +108,7 @@ def copy(request: HttpRequest, workspace: Workspace) -> HttpResponse:
 @tells_refusal
 def rename(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     update_design(workspace, name=drafts.read_name(request.POST.get("name", "")))
-    return redirect("studio:studio" if "listed" in request.POST else workspace.url)
+    return redirect("practice", "briefs") if "listed" in request.POST else redirect(workspace.url)
 
 
 @require_POST
@@ -120,7 +120,7 @@ def delete(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     workspace.withdraw_runs(workspace.design.user_id)
     workspace.design.delete()
     messages.success(request, f"“{workspace.design}” was deleted.")
-    return redirect("studio:studio")
+    return redirect("practice", "briefs")
 
 
 @require_POST

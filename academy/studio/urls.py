@@ -1,4 +1,5 @@
 from django.urls import include, path
+from django.views.generic import RedirectView
 
 from academy.studio import actions, board, gallery_views, previews, views, watching, workspaces
 from academy.studio.chapters import views as chapters
@@ -30,7 +31,7 @@ changing = [
 ]
 
 urlpatterns = [
-    path("studio/", views.studio, name="studio"),
+    path("studio/", RedirectView.as_view(url="/practice/briefs/"), name="studio"),
     path(f"studio/briefs/{PRACTICE_SLUG}/", clients.opening, name="client"),
     path("studio/briefs/<slug:slug>/", views.brief, name="brief"),
     path("studio/dealt/", previews.dealt, name="dealt"),

@@ -20,22 +20,22 @@ from academy.studio.chapters import pages as chapter_pages
 from academy.studio.clients import pages as client_pages
 from academy.studio.models import Commission, Design, Judgement
 from academy.studio.workspaces import Workspace, in_workspace
-from labs.pages.cards import Card, in_course_order
+from labs.pages.cards import Card
 from labs.users import AnyUser
 
 
-@require_safe
-@never_cache
-def studio(request: HttpRequest) -> HttpResponse:
-    tasks = briefs.offered(request.user)
-    designs, passed = listed(request.user, tasks), passes.list_passed(request.user)
+def list_cards(user: AnyUser) -> list[Card]:
+    """The briefs that are offered to this user, without the shop's chapters."""
+    tasks = briefs.offered(user)
+    designs, passed = listed(user, tasks), passes.list_passed(user)
     cards = [card(task, designs, passed) for task in tasks.values() if not task.brief.chapter]
-    page = {
-        "cards": in_course_order([client_pages.make_card(request.user, passed), *cards]),
-        "designs": [row for row in designs if row[0].item_id is None and not row[0].is_chapter],
-        "enrolments": gallery_entries.enrolments_of(request.user),
-    }
-    return render(request, "studio/studio.html", page)
+    return [client_pages.make_card(user, passed), *cards]
+
+
+def list_own_designs(user: AnyUser) -> list[tuple[Any, ...]]:
+    """The `listed` designs that are neither answers nor chapters."""
+    rows = listed(user, briefs.offered(user))
+    return [row for row in rows if row[0].item_id is None and not row[0].is_chapter]
 
 
 def card(task: briefs.Task, designs: list[tuple[Any, ...]], passed: set[str]) -> Card:

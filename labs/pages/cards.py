@@ -1,4 +1,4 @@
-"""The card that shows a lab, an exercise, a brief or an incident in a gallery.
+"""The card that shows a lab, an exercise, a brief or an incident, under Practice or in a lesson.
 
 A lab's place in the course, difficulty and duration are in `card.yaml` in its folder, so that they
 can change without a new version of the lab, and its drawing is `card.svg`. The other kinds
@@ -35,7 +35,6 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     minutes: int
     concepts: tuple[str, ...] = ()  # slugs; only exercises have them
     # Only labs have the rest.
-    group: str = ""  # a key of `gallery.GROUPS`
     first_figures: tuple[str, ...] = ()  # which lead its menus; its page opens with the first
     replaced_figures: tuple[str, ...] = ()  # which no menu offers, although they still work
 
@@ -51,6 +50,11 @@ class Card:
     state: str = ""  # empty until the student has started
     done: bool = False
     has_free_play: bool = False
+    is_bug: bool = False  # of an exercise
+
+    @property
+    def label(self) -> str:
+        return "Planted bug" if self.is_bug else self.kind.capitalize()
 
     @property
     def listing(self) -> Listing:
@@ -98,13 +102,15 @@ def listings() -> dict[Kind, dict[str, Listing]]:
 
 
 def read_lab_listing(folder: Path, lessons: Sequence[str]) -> Listing | None:
-    """Reads a lab's `card.yaml`. A faulty one is only logged, so the gallery still opens."""
+    """Reads a lab's `card.yaml`. A faulty one is only logged, so Practice still opens."""
     file = folder / "card.yaml"
     defaults = {"lesson": next(iter(lessons), ""), "minutes": MINUTES["lab"]}
     try:
         # This loader reads every value as text, so that the lesson 8.10 does not become 8.1.
         written = yaml.load(file.read_text(encoding="utf-8"), yaml.BaseLoader)  # noqa: S506
-        return msgspec.convert(defaults | (written or {}), Listing, strict=False)
+        fields = defaults | (written or {})
+        fields.pop("group", None)  # which a site's own labs may have from an earlier release
+        return msgspec.convert(fields, Listing, strict=False)
     except FileNotFoundError:
         return None
     except (OSError, TypeError, ValueError, yaml.YAMLError, msgspec.ValidationError) as error:

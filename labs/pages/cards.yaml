@@ -1,7 +1,7 @@
-# What the galleries say about each exercise and brief. A lab has a card.yaml in its own folder. The
+# What Practice says about each exercise and brief. A lab has a card.yaml in its own folder. The
 # minutes are estimates: for an exercise until its tests pass, and for a brief until the judge accepts
 # a design. An exercise's concepts are those that passing it shows, and that a route must teach
-# before it.
+# before it. A brief's lesson is the one by which the course has taught what our design of it uses.
 exercise:
   echo: {lesson: "8.0", difficulty: easy, minutes: 10, concepts: [communication-styles]}
   unique-ids: {lesson: "8.2", difficulty: easy, minutes: 20, concepts: [distributed-state]}
@@ -39,14 +39,14 @@ brief:
   shop-9: {lesson: "8.9", difficulty: medium, minutes: 15}
   shop-10: {lesson: "8.10", difficulty: hard, minutes: 30}
   client: {lesson: "8.10", difficulty: medium, minutes: 35}
-  shop: {lesson: "8.10", difficulty: easy, minutes: 15}
-  shortener: {lesson: "8.10", difficulty: easy, minutes: 25}
-  news: {lesson: "8.10", difficulty: medium, minutes: 35}
-  ticket-sale: {lesson: "8.10", difficulty: medium, minutes: 45}
-  video: {lesson: "8.10", difficulty: medium, minutes: 45}
+  shop: {lesson: "8.2", difficulty: easy, minutes: 15}
+  shortener: {lesson: "8.6", difficulty: easy, minutes: 25}
+  news: {lesson: "8.9", difficulty: medium, minutes: 35}
+  ticket-sale: {lesson: "8.9", difficulty: medium, minutes: 45}
+  video: {lesson: "8.9", difficulty: medium, minutes: 45}
   social-network: {lesson: "8.10", difficulty: medium, minutes: 45}
-  sale-day: {lesson: "8.10", difficulty: medium, minutes: 45}
-  bank: {lesson: "8.10", difficulty: hard, minutes: 45}
+  sale-day: {lesson: "8.7", difficulty: medium, minutes: 45}
+  bank: {lesson: "8.7", difficulty: hard, minutes: 45}
   messenger: {lesson: "8.10", difficulty: hard, minutes: 60}
   free-play: {difficulty: easy, minutes: 15}
 incident:

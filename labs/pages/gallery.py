@@ -1,37 +1,11 @@
-"""How the labs and their figures are arranged for a visitor, according to each `card.yaml`."""
+"""How a lab's figures are arranged for a visitor, according to its `card.yaml`."""
 
-from collections.abc import Iterable
 from typing import Any
 
 from labs.engine.definition import Lab
 from labs.engine.figures import Figure
-from labs.pages.cards import Card, in_course_order, listings
+from labs.pages.cards import listings
 from labs.runs import known_labs
-
-FEATURED = {
-    "raft": "Write a payment, stop the leader, and watch five servers keep one log.",
-    "sharding": "Add a shard under load, and watch keys take their traffic with them.",
-    "caching": "Empty the cache of a busy shop, and watch the queue at its database.",
-}
-GROUPS = {
-    "traffic": "How does a site serve more people?",
-    "data": "How is data stored and kept correct?",
-    "agreement": "How do servers agree?",
-    "failure": "How does a service survive failures?",
-    "events": "How do events flow between services?",
-    "security": "How are attackers kept out?",
-}
-OTHERS = "More labs"
-
-
-def arrange_cards(cards: Iterable[Card]) -> dict[str, Any]:
-    """Returns the `featured` cards, each with its invitation, and the `groups` of the others."""
-    left = {card.slug: card for card in in_course_order(cards)}
-    featured = [(left.pop(slug), words) for slug, words in FEATURED.items() if slug in left]
-    groups: dict[str, list[Card]] = {title: [] for title in (*GROUPS.values(), OTHERS)}
-    for card in left.values():
-        groups[GROUPS.get(card.listing.group, OTHERS)].append(card)
-    return {"featured": featured, "groups": [group for group in groups.items() if group[1]]}
 
 
 def list_offered_figures(lab: Lab) -> list[Figure]:

@@ -20,7 +20,7 @@ from labs.pages import challenge_figures, hosts
 from labs.pages import source as sources
 from labs.pages.cards import Card
 from labs.pages.figures import figure_of
-from labs.pages.gallery import arrange_cards, build_page_context, list_offered_figures
+from labs.pages.gallery import build_page_context, list_offered_figures
 from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
 from labs.pages.stills import fetch_still
@@ -28,18 +28,15 @@ from labs.pages.subjects import encode_subjects, find_subject
 from labs.places import Kind, Place
 from labs.runs import known_labs, posters, versions, workers
 from labs.runs.rights import rights
-from labs.users import LoggedInRequest, ensure_user
+from labs.users import AnyUser, LoggedInRequest, ensure_user
 
 
-@require_GET
-def labs(request: HttpRequest) -> HttpResponse:
-    """The gallery of all labs, with what the asker has done in each."""
-    user = request.user.pk
-    tried = set(LabTried.objects.filter(user=user).values_list("lab", flat=True))
-    passes = ChallengePassed.objects.filter(user=user, taken_on=True)
+def list_cards(user: AnyUser) -> list[Card]:
+    """All labs, with what the user has done in each."""
+    tried = set(LabTried.objects.filter(user=user.pk).values_list("lab", flat=True))
+    passes = ChallengePassed.objects.filter(user=user.pk, taken_on=True)
     passed = set(passes.values_list("lab", "challenge"))
-    cards = (_card(one, one.slug in tried, passed) for one in known_labs.listed())
-    return render(request, "labs/labs.html", arrange_cards(cards))
+    return [_card(one, one.slug in tried, passed) for one in known_labs.listed()]
 
 
 def _card(lab: Lab, tried: bool, passed: set[tuple[str, str]]) -> Card:

@@ -13,10 +13,12 @@ from django.views.decorators.http import require_safe
 from labs import runs
 from labs.engine.errors import LabError
 from labs.pages.figures import figure_of
-from labs.pages.gallery import FEATURED, list_offered_figures
+from labs.pages.gallery import list_offered_figures
 from labs.pages.player import player_context
 from lessons.access import rights
 from lessons.authoring import vocabulary
+
+FEATURED = ("raft", "sharding", "caching")
 
 
 def list_groups() -> list[dict[str, Any]]:

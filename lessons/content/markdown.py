@@ -194,10 +194,10 @@ def resolve_link(token: Token, line: int, read: list[Any], unread: list[tuple[in
     elif scheme == "video" and rest.startswith(("https://", "http://")):
         token.attrs.update({"href": rest, "class": "video"})
     elif href == "studio:on-call":
-        token.attrs["href"] = reverse("oncall:incidents")
+        token.attrs["href"] = reverse("practice", args=["incidents"])
     elif scheme == "studio" and (not rest or rest in library.briefs()):
         token.attrs["href"] = (
-            reverse("studio:brief", args=[rest]) if rest else reverse("studio:studio")
+            reverse("studio:brief", args=[rest]) if rest else reverse("practice", args=["briefs"])
         )
     elif href.startswith("#"):
         link = (line, href[1:])

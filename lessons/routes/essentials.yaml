@@ -4,11 +4,11 @@ other_lessons: main
 steps:
   # 8.0
   - page: 8.0/stops
+  - brief: shop-0
   - page: 8.0/what
   - page: 8.0/sync
   - page: 8.0/talk
   - page: 8.0/distance
-  - brief: shop-0
   - incident: five-minutes
   - exercise: echo
 

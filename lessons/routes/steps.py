@@ -176,18 +176,22 @@ def find_step(line: Line, course: Sequence[Outline]) -> Step | None:
 
 
 def list_whole_lesson(lesson: Outline, optional: bool) -> Iterator[Step]:
-    """Its pages and quizzes, whatever the galleries list under it, and last its chapter. Only the
-    chapter in which students meet their shop comes before the other tasks, and only the night at
-    that shop comes after a chapter.
+    """Its pages and quizzes, whatever Practice lists under it, and last its chapter. Only the
+    chapter in which students meet their shop follows the first page, and only the night at that
+    shop comes after a chapter.
     """
-    for page in lesson.shape.pages:
-        if optional or not page.optional:
-            yield from list_page_steps(lesson, page, quick_only=False)
     cards = (card for kind in TASK_KINDS for card in list_cards(kind).values())
-    tasks = [make_card_step(card) for card in cards if card.listing.lesson == lesson.number]
-    ranks = {Line("brief", list_chapters()[0].slug): -1, Line("incident", OWN_SHOP): 2}
-    for step in sorted(tasks, key=lambda step: ranks.get(step.line, step.chapter is not None)):
-        yield replace(step, lesson=lesson.number)
+    own = (card for card in cards if card.listing.lesson == lesson.number)
+    tasks = [replace(make_card_step(card), lesson=lesson.number) for card in own]
+    opening = [step for step in tasks if step.line == Line("brief", list_chapters()[0].slug)]
+    pages = (page for page in lesson.shape.pages if optional or not page.optional)
+    for position, page in enumerate(pages):
+        yield from list_page_steps(lesson, page, quick_only=False)
+        if position == 0:
+            yield from opening
+    others = (step for step in tasks if step not in opening)
+    night = Line("incident", OWN_SHOP)
+    yield from sorted(others, key=lambda step: (step.line == night, step.chapter is not None))
 
 
 def list_page_steps(lesson: Outline, page: Page, quick_only: bool) -> Iterator[Step]:
@@ -239,7 +243,7 @@ def make_card_step(card: Card) -> Step:
 
 @lru_cache
 def list_cards(kind: CardKind) -> dict[str, Card]:
-    """By slug, in the order of their gallery."""
+    """By slug, in the order of the course."""
     if kind == "lab":
         view, rows = "labs:lab", [(one.slug, one.title, one.lessons) for one in known_labs.listed()]
     elif kind == "exercise":

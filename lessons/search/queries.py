@@ -7,6 +7,7 @@ beside a concept. Idioms are read as the terms that they stand for. A word also 
 which count a little less, and an entry rises if one of its names says nearly what the question
 says. Words that the course does not know are replaced by the nearest it knows, or else left out
 and named. Quotes and -word are operators, and whoever types them gets exactly what they ask for.
+A lesson's number finds that lesson and its pages.
 
 Spelling is corrected without `pg_trgm`, which not every database allows, and only with the words of
 public lessons, because all readers share that vocabulary.
@@ -31,9 +32,10 @@ from labs.users import AnyUser
 from lessons.access import readers
 from lessons.concepts import own_concepts
 from lessons.concepts.published_concepts import load_readable_concepts
+from lessons.content.front_matter import NUMBER
 from lessons.content.topics import list_topics
 from lessons.course.outlines import list_hidden_anchors, load_shape
-from lessons.models import SearchEntry
+from lessons.models import Lesson, SearchEntry
 from lessons.search.english import FILLERS, SYNONYMS, replace_idioms
 from lessons.search.spellings import find_respelled, remove_accents
 from lessons.search.topic_names import REVISING, match_topics
@@ -66,6 +68,7 @@ START, STOP, LESS, GREATER = "\x02", "\x03", "\x04", "\x05"
 EDGE, ENDS = 30, ".,:;!?)”"
 AROUND = 20  # words on each side of a match that the database cannot mark
 WORD = re.compile(r"\w+")
+LESSON = re.compile(rf"(?:lesson\s+)?(?P<number>{NUMBER.pattern})", re.IGNORECASE)
 OPERATORS = re.compile(r'"|(^|\s)-\w')
 TITLE_OPTIONS = {"start_sel": START, "stop_sel": STOP, "highlight_all": True}
 TEXT_OPTIONS = {
@@ -109,6 +112,8 @@ class Term:
 def search_entries(words: str, user: AnyUser = readers.VISITOR) -> SearchResults:
     """Finds the best `SHOWN_MAX` entries for at most `LENGTH_MAX` characters, best first."""
     entries = select_readable(user)
+    if (named := LESSON.fullmatch(words)) and (sections := list_sections(entries, named["number"])):
+        return build_results(words, "", SearchQuery(words, config="simple"), sections)
     if OPERATORS.search(words):
         query = SearchQuery(words, config="english", search_type="websearch")
         rank = SearchRank(F("vector"), query, normalization=LONG)
@@ -123,6 +128,17 @@ def search_entries(words: str, user: AnyUser = readers.VISITOR) -> SearchResults
     any_term = reduce(or_, (term.wider for term in terms))
     ranked = rank_entries(terms, any_term, meant or words, entries)
     return replace(build_results(words, meant, any_term, ranked, topics), missing=tuple(unknown))
+
+
+def list_sections(entries: QuerySet[SearchEntry], number: str) -> list[int]:
+    """A lesson's own entry, and then the first section of each of its pages."""
+    own = entries.filter(kind=SearchEntry.Kind.SECTION, lesson__number=number)
+    by_place = dict(own.values_list("place", "pk"))
+    if not by_place:
+        return []
+    pages = load_shape(Lesson.objects.get(number=number)).pages
+    places = dict.fromkeys(["", *(page.id for page in pages)])
+    return [by_place[place] for place in places if place in by_place]
 
 
 def build_results(

@@ -1,5 +1,5 @@
 // A part of a page that does not come would leave its reader waiting without a word. The words
-// stand over the page until something else works.
+// stand over the page until something else works, or until a lost connection is back.
 const WORDS = [
   [507, "The site's disk is full, so nothing was saved. Tell the people who run the site."],
   [503, "The site is busy. Wait a moment, then try again."],
@@ -26,6 +26,8 @@ function show(...content) {
 function tell({ detail }) {
   const status = detail.xhr?.status ?? 0;
   show(WORDS.find(([from]) => status >= from)[1]);
+  const shown = notice;
+  if (status === 0) addEventListener("online", () => shown.remove(), { once: true });
 }
 
 function offerLogin({ detail }) {

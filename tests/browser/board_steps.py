@@ -8,7 +8,7 @@ Point = tuple[float, float]
 def start(page: Any, site: str) -> None:
     """A new design in free play: people, balancer, shop and database, with wires w1 to w3."""
     page.emulate_media(reduced_motion="reduce")
-    page.goto(f"{site}/studio/")
+    page.goto(f"{site}/practice/briefs/")
     press(page, "Start free play")
     item(page, "shop").wait_for()
 

@@ -11,9 +11,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def test_a_button_waits_for_the_running_save_and_a_failed_save_is_retried(page, live_site):
-    page.goto(f"{live_site}/labs/")
-    page.get_by_label("Site").get_by_role("link", name="Exercises").click()
-    page.get_by_role("link", name="Echo").click()
+    page.goto(f"{live_site}/concepts/")
+    page.get_by_label("Site").get_by_role("link", name="Practice").click()
+    page.locator("#ready").get_by_role("link", name="Echo").click()
     held = []
     page.route("**/save/", lambda route: held.append(route))
 

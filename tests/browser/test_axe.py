@@ -30,12 +30,11 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.
 PUBLIC = [
     "/",
     "/path/",
-    "/labs/",
+    "/practice/",
     "/labs/raft/",
     "/labs/raft/?scenario=steady",
     "/labs/balancing/?figure=broken-server",
-    "/exercises/",
-    "/studio/",
+    "/practice/briefs/",
     "/lessons/8.3/",
     "/lessons/8.3/page/lab-quorum/",
     "/lessons/8.3/page/lab-pg-joins/",
@@ -173,5 +172,5 @@ def check_both_themes(page, name, width):
 
 def open_menu(page):
     page.locator(".bar details.menu summary").click()
-    for name in ("Labs", "Log in", "Sign up"):
+    for name in ("Practice", "Log in", "Sign up"):
         assert page.locator(".bar .menu-list").get_by_role("link", name=name).is_visible()

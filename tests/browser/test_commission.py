@@ -57,8 +57,8 @@ def test_a_visitor_draws_from_nothing_adapts_and_decides(page, live_site, monkey
     errors = []
     page.on("pageerror", lambda error: errors.append(error))
     page.emulate_media(reduced_motion="reduce")
-    page.goto(f"{live_site}/studio/")
-    page.get_by_role("link", name="A brief of your own").click()
+    page.goto(f"{live_site}/practice/briefs/")
+    page.locator("#by-lesson").get_by_role("link", name="A brief of your own").click()
     with page.expect_event("load"):
         press(page, "Meet your client")
     page.get_by_label("Cost (dollars a month)").fill("800")

@@ -20,9 +20,9 @@ def test_from_an_empty_file_to_a_passed_exercise(page, live_site):
     page.on("pageerror", lambda error: errors.append(error))
     page.on("console", lambda said: "Content Security" in said.text and errors.append(said.text))
     page.on("dialog", lambda dialog: dialog.accept())
-    page.goto(f"{live_site}/labs/")
-    page.get_by_label("Site").get_by_role("link", name="Exercises").click()
-    page.get_by_role("link", name="Echo").click()
+    page.goto(f"{live_site}/concepts/")
+    page.get_by_label("Site").get_by_role("link", name="Practice").click()
+    page.locator("#ready").get_by_role("link", name="Echo").click()
     page.get_by_role("tab", name="Task").press("ArrowRight")
     expect(page.get_by_role("tabpanel")).to_contain_text("msg.reply")
 

@@ -59,7 +59,7 @@ def test_a_visitor_goes_on_after_the_last_section_read(page, lesson, served):
     page.locator("#drift").evaluate("h => h.scrollIntoView({block: 'center'})")
     page.wait_for_function("() => document.cookie.includes('section=9.1/drift')")
     expect(ticked(page)).to_have_count(0)
-    page.goto(f"{served}/labs/")
+    page.goto(f"{served}/practice/")
     page.locator("a.continue").click()
     expect(page.locator("#drift")).to_be_in_viewport()
     page.locator(".turn").scroll_into_view_if_needed()

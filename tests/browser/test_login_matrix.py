@@ -112,7 +112,7 @@ class Person:
     def launch(self, button="Continue"):
         self.page.goto(self.lms.login_url("u-kim", "Lab"), wait_until="commit")
         self.find(button).click()
-        self.page.wait_for_url("**/labs/")
+        self.page.wait_for_url("**/practice/")
         User.objects.filter(first_name="Kim").update(is_staff=True)
 
     def follow_one_time_login(self):
@@ -150,7 +150,7 @@ def person(page, site, settings):
     with running_lms(Moodle) as lms:
         lms.register_by_hand(site, keys.keyset())
         lms.add("u-kim", "Kim Lee")
-        lms.add_link({"title": "Lab", "custom": {"page": "/labs/"}})
+        lms.add_link({"title": "Lab", "custom": {"page": "/practice/"}})
         yield Person(page, site, lms)
 
 
@@ -193,7 +193,7 @@ def test_a_password_connects_the_lms_which_then_confirms(person, page, settings)
     person.promote_with_old_login()
     other_tab = page.context.new_page()
     other_tab.goto(person.lms.login_url("u-kim", "Lab"), wait_until="commit")
-    other_tab.wait_for_url("**/labs/")
+    other_tab.wait_for_url("**/practice/")
     person.find("Continue", "link").click()
     person.expect_promotion()
 

@@ -79,3 +79,21 @@ def test_next_leads_a_newcomer_through_pages_a_question_and_an_exercise(page, li
     submit_blank(page)
     page.goto(live_site)
     expect(page.get_by_text("Nothing more is due today")).to_be_visible()
+
+
+def test_the_first_task_is_in_view_and_a_lost_connection_is_forgotten(page, live_site):
+    page.set_viewport_size({"width": 1366, "height": 650})  # a screen of 768 px, less the browser
+    page.goto(live_site)
+    expect(page.get_by_role("button", name="Stop Server 1")).to_be_in_viewport(ratio=1)
+    expect(page.locator(".guide-strip")).to_be_in_viewport(ratio=1)
+
+    page.goto(f"{live_site}/lessons/8.0/page/stops/")
+    question = page.locator(".page-question").first
+    question.get_by_role("radio").first.check()
+    page.context.set_offline(True)
+    question.get_by_role("button", name="Check").click()
+    expect(page.locator(".request-failed")).to_contain_text("not responding")
+    page.context.set_offline(False)
+    expect(page.locator(".request-failed")).to_have_count(0)
+    question.get_by_role("button", name="Check").click()
+    expect(question.locator(".check-feedback")).to_be_visible()

@@ -47,7 +47,7 @@ def test_a_site_of_6c0907c(site):
 
 
 PAGES = """pages(
-    "alice", "/runs/", "/exercises/broadcast/", "/exercises/echo/versions/", "/studio/",
+    "alice", "/runs/", "/exercises/broadcast/", "/exercises/echo/versions/", "/practice/briefs/",
     *(f"/attempts/{one.pk}/" for one in Attempt.objects.filter(user__username="alice")),
     *(f"/studio/designs/{one.pk}/" for one in Design.objects.filter(item=None)),
 )"""

@@ -124,7 +124,7 @@ def test_a_collected_picture_imports_hashed_names(served):
 def test_the_gallery_shows_a_labs_own_card_or_the_default(client, folder):
     (folder / "card.yaml").write_text("minutes: 7")
     (folder / "card.svg").write_text('<?xml version="1.0"?>\n<svg><text>Compass</text></svg>')
-    north, south = client.get("/labs/").text.split('<li class="gallery-card">')[-2:]
+    north, south = client.get("/practice/labs/").text.split('<li class="gallery-card">')[-2:]
     assert '"true"><svg><text>Compass</text></svg>' in north and "7 min" in north
     assert cards.find_drawing("lab", "nowhere") in south and "30 min" in south
 

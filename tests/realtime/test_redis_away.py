@@ -62,7 +62,7 @@ def test_an_address_that_failed_is_not_kept_in_place_of_the_one_in_the_settings(
 
 def test_search_and_other_pages_go_on(away, visitor, alice):
     visitor.force_login(alice)
-    for name in ("search", "home", "labs:labs", "labs:runs", "quizzes:mine", "account_login"):
+    for name in ("search", "home", "practice", "labs:runs", "quizzes:mine", "account_login"):
         assert visitor.get(reverse(name), {"q": "raft"}, follow=True).status_code == 200, name
 
 

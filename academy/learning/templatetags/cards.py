@@ -1,4 +1,4 @@
-"""The galleries' cards with the reader's state, for lessons, which may not import the site."""
+"""The tasks' cards with the reader's state, for lessons, which may not import the site."""
 
 from typing import Any
 
@@ -23,9 +23,8 @@ def exercise_card(context: Any, slug: str, sentence: str) -> dict[str, Any]:
     standing = progress.standings(context.request.user).get(slug)
     if standing is None:
         return {"label": "Exercise"}
-    label = "Planted bug" if standing.is_bug else "Exercise"
     card = exercise_views.card(standing)
-    return describe_card(context, card, label, sentence)
+    return describe_card(context, card, card.label, sentence)
 
 
 @register.inclusion_tag("lessons/parts/card.html", takes_context=True)

@@ -4,7 +4,9 @@ from dataclasses import replace
 from typing import Any
 
 from django import template
+from django.utils.http import urlencode
 
+from academy.accounts.redirects import find_way_back, read_next
 from academy.classes.models import SchoolClass
 from academy.formats.plurals import counted
 from academy.learning import reviews
@@ -44,6 +46,18 @@ def can_continue(context: Any) -> bool:
     """Whether the reader has begun a lesson. An error page may come before the user is known."""
     request = context.get("request")
     return hasattr(request, "user") and find_path(request).last_place is not None
+
+
+@register.simple_tag(takes_context=True)
+def way_back(context: Any) -> str:
+    """The query with which a login returns to this page. The pages of the login pass theirs on."""
+    request = context.get("request")
+    if request is None:
+        return ""
+    namespace = getattr(request.resolver_match, "namespace", "")  # one's data and tokens have one
+    is_login = request.path.startswith("/accounts/") and not namespace
+    back = read_next(request) if is_login else find_way_back(request)
+    return f"?{urlencode({'next': back})}" if back not in ("", "/") else ""
 
 
 @register.simple_tag(takes_context=True)

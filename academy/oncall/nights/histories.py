@@ -77,6 +77,12 @@ class History:
         assert chapter
         return chapter
 
+    @property
+    def is_open(self) -> bool:
+        """Whether the site offers the pager. Anybody can ask for a night at our shop earlier."""
+        newest = self.shop.newest
+        return bool(self.nights or (newest and newest.number >= self.first_chapter.number))
+
     def find_series(self, is_ours: bool = False) -> Series:
         """That of the newest pass, from the first chapter with nights on. Otherwise it is ours."""
         chapter, newest = self.first_chapter, self.shop.newest

@@ -16,10 +16,9 @@ register = template.Library()
 @register.inclusion_tag("oncall/nights/on_shop_page.html", takes_context=True)
 def show_nights_on_shop_page(context: Any, shop: Shop) -> dict[str, Any]:
     history = read_history(context.request.user, shop)
-    first, newest = history.first_chapter, shop.newest
     return {
-        "first": first,
-        "is_due": bool(history.nights or (newest and newest.number >= first.number)),
+        "first": history.first_chapter,
+        "is_due": history.is_open,
         "night": history.current,
         "standing": records.describe_standing(history),
     }

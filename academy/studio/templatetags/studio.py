@@ -75,7 +75,8 @@ def way_to_studio(user: AnyUser, lab: str, place: str) -> str:
     wanted = Place(place).design
     design = Design.objects.filter(user=user.pk, pk=wanted).first() if wanted else None
     if design is None:
-        return format_html(' · <a href="{}">Briefs and your designs</a>', reverse("studio:studio"))
+        url = reverse("practice", args=["briefs"])
+        return format_html(' · <a href="{}">Briefs and your designs</a>', url)
     return format_html(' · <a href="{}">Back to “{}”</a>', design.get_absolute_url(), design)
 
 

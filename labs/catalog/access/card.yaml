@@ -2,6 +2,5 @@ lesson: "8.8"
 position: 1
 difficulty: medium
 minutes: 70
-group: security
 replaced_figures: [orders, lateral, layers, xss, csrf, ssrf, webhooks, restart]
 first_figures: [permissions, intruder]

@@ -2,4 +2,3 @@ lesson: "8.7"
 position: 1
 difficulty: easy
 minutes: 30
-group: traffic

@@ -2,5 +2,4 @@ lesson: "8.9"
 position: 2
 difficulty: medium
 minutes: 35
-group: traffic
 replaced_figures: [stale, eviction, stampede, metastable, write-back]

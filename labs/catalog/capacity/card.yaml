@@ -2,4 +2,3 @@ lesson: "8.9"
 position: 1
 difficulty: medium
 minutes: 35
-group: traffic

@@ -2,5 +2,4 @@ lesson: "8.8"
 position: 3
 difficulty: medium
 minutes: 25
-group: security
 replaced_figures: [mutual]

@@ -2,5 +2,4 @@ lesson: "8.2"
 position: 2
 difficulty: medium
 minutes: 30
-group: traffic
 replaced_figures: [locality, quorum]

@@ -2,6 +2,5 @@ lesson: "8.2"
 position: 3
 difficulty: medium
 minutes: 35
-group: agreement
 replaced_figures: [membership, tagged-set, rumour, anti-entropy]
 first_figures: [sold-out, slow-or-dead, phones]

@@ -2,4 +2,3 @@ lesson: "8.8"
 position: 2
 difficulty: easy
 minutes: 25
-group: security

@@ -2,5 +2,4 @@ lesson: "8.1"
 position: 2
 difficulty: easy
 minutes: 35
-group: traffic
 replaced_figures: [versions]

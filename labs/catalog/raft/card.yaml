@@ -2,6 +2,5 @@ lesson: "8.5"
 position: 1
 difficulty: hard
 minutes: 60
-group: agreement
 first_figures: [islands, timer-race, held-messages, stale-log]
 replaced_figures: [election, commit, partition, split-vote, pre-vote, check-quorum, majority]

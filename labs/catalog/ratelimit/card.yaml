@@ -2,4 +2,3 @@ lesson: "8.8"
 position: 4
 difficulty: easy
 minutes: 30
-group: security

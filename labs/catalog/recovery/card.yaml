@@ -2,5 +2,4 @@ lesson: "8.6"
 position: 2
 difficulty: easy
 minutes: 25
-group: failure
 replaced_figures: [sites]

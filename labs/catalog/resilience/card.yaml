@@ -2,4 +2,3 @@ lesson: "8.6"
 position: 3
 difficulty: medium
 minutes: 40
-group: failure

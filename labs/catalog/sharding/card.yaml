@@ -2,6 +2,5 @@ lesson: "8.3"
 position: 4
 difficulty: medium
 minutes: 35
-group: data
 first_figures: [fame, boundary, growth, handover]
 replaced_figures: [regions, split, hot-key, tenth, ring]

@@ -2,4 +2,3 @@ lesson: "8.3"
 position: 10
 difficulty: easy
 minutes: 25
-group: data

@@ -2,6 +2,5 @@ lesson: "8.4"
 position: 2
 difficulty: hard
 minutes: 30
-group: events
 replaced_figures: [replay, snapshots, watermark]
 first_figures: [wrong-balance]

@@ -1,4 +1,3 @@
 lesson: "8.10"
 difficulty: easy
 minutes: 15
-group: traffic

@@ -1,4 +1,3 @@
 lesson: "8.0"
 difficulty: easy
 minutes: 10
-group: traffic

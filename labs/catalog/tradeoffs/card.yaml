@@ -1,4 +1,3 @@
 lesson: "8.3"
 difficulty: easy
 minutes: 20
-group: failure

@@ -169,7 +169,7 @@ class CausalOrder(Places):
             written + [one for one in html if one not in written], self.after(question)
         )
         before = [
-            (html[first], html[then])
+            describe_rule(html[first], html[then])
             for first, then in question.key["before"]
             if first in html and then in html
         ]
@@ -186,7 +186,7 @@ class CausalOrder(Places):
         html = {item.id: rendering.inline(item.html) for item in question.items}
         for first, then in question.key["before"]:
             if first in html and then in html:
-                yield rendering.key_line("", f"{html[first]} <b>before</b> {html[then]}")
+                yield rendering.key_line("", describe_rule(html[first], html[then]))
         for item in question.items:
             if item.feedback_html:
                 yield rendering.key_line("", item.html, item.feedback_html)
@@ -220,6 +220,11 @@ def score_order(order: Sequence[str], after: order_scores.After, rule: str) -> F
 @lru_cache(maxsize=256)
 def by_chance(ids: tuple[str, ...], edges: tuple[tuple[str, ...], ...], rule: str) -> Fraction:
     return order_scores.by_chance(ids, lambda order: score_order(order, after(ids, edges), rule))
+
+
+def describe_rule(first_html: str, then_html: str) -> str:
+    """Events are often whole sentences, so they are quoted, without their full stops."""
+    return f"“{first_html.removesuffix('.')}” <b>comes before</b> “{then_html.removesuffix('.')}”."
 
 
 TYPE = CausalOrder()

@@ -24,5 +24,5 @@ def lms(settings, db):
     with running_lms(Moodle) as running:
         running.register_by_hand(SITE, keys.keyset())
         running.add("u-jane", "Jane Doe")
-        running.add_link({"title": "Lab", "custom": {"page": "/labs/"}})
+        running.add_link({"title": "Lab", "custom": {"page": "/practice/"}})
         yield running

@@ -131,8 +131,8 @@ def test_a_refused_invitation_leaves_no_account(settings, taught, client, monkey
 
 def test_without_guests_forms_and_scripts_are_sent_to_the_login(settings):
     settings.ALLOW_GUESTS = False
-    client = Client(headers={"Referer": "http://testserver/labs/"})
-    url, login = "/accounts/guest/", f"{OUTSIDE}?next=%2Flabs%2F"
+    client = Client(headers={"Referer": "http://testserver/practice/"})
+    url, login = "/accounts/guest/", f"{OUTSIDE}?next=%2Fpractice%2F"
     assert client.post(url).url == login
     assert guests.LOG_IN_FIRST in text(client.get(login))
     assert client.post(url, headers={"HX-Request": "true"})["HX-Redirect"] == login
@@ -152,7 +152,7 @@ def test_an_earlier_guest_is_shut_out_but_keeps_their_work(settings, as_user, al
     guest = guests.new_guest()
     client, run = as_user(guest), runs.create(guest, "raft")
     settings.ALLOW_GUESTS = False
-    assert not client.get("/labs/").context["user"].is_authenticated
+    assert not client.get("/practice/").context["user"].is_authenticated
     cases.add_second_factor(alice)
     client.post(enter_password(client, alice).url, {"code": cases.compute_code()})
     client.post("/accounts/guest/work/", {"adopt": ""})

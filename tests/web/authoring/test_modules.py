@@ -75,16 +75,16 @@ def test_a_module_of_ones_own_stands_beside_module_8(ines, client, course):
     assert [module.number for module in Module.objects.all()] == [9]
 
 
-def test_the_bar_and_the_footer_name_the_module_of_the_page(as_user, alice, course, lesson_source):
+def test_the_footer_names_the_module_of_the_page(as_user, alice, course, lesson_source):
     Module.objects.create(number=9, title="Data <bases>")
     revisions.take_file(lesson_source(extra=quiz_of(TRUTH)))
     hers = as_user(alice)
     attempt = hers.post("/quizzes/check-9-1/begin/").url
     for address in ("/lessons/9.1/", "/quizzes/check-9-1/", attempt):
         page = hers.get(address).text
-        assert page.count("Module 9: Data &lt;bases&gt;") == 2 and "Module 8" not in page, address
-    for address in ("/lessons/8.5/", "/labs/"):
-        assert hers.get(address).text.count("Module 8: Distributed systems") == 2, address
+        assert page.count("Module 9: Data &lt;bases&gt;") == 1 and "Module 8" not in page, address
+    for address in ("/lessons/8.5/", "/practice/"):
+        assert hers.get(address).text.count("Module 8: Distributed systems") == 1, address
 
 
 def test_the_concept_map_follows_the_order(ines, client, course):

@@ -202,7 +202,7 @@ def test_the_admin_has_the_bar_and_the_theme_of_the_site(as_user, instructor):
     client = as_user(instructor)
     client.cookies["theme"] = "dark"
     bars = [
-        re.search(r'<nav class="bar-links".*?</nav>', client.get(path).text, re.S)[0]
+        re.search(r'<header class="bar ui">.*?</header>', client.get(path).text, re.S)[0]
         for path in ("/classes/", "/admin/", "/admin/lessons/lesson/")
     ]
     assert len({re.sub(r'value="[^"]*"', "", bar) for bar in bars}) == 1

@@ -1,4 +1,4 @@
-"""The galleries of labs, exercises and briefs."""
+"""The cards of labs, exercises and briefs."""
 
 import re
 from xml.etree.ElementTree import fromstring
@@ -15,7 +15,6 @@ from labs.catalog.studio.design import plain
 from labs.exercises import registry
 from labs.models import ChallengePassed, LabTried
 from labs.pages.cards import Card, find_drawing, in_course_order, listings, read_lab_listing
-from labs.pages.gallery import FEATURED, GROUPS
 from labs.runs import known_labs
 from labs.studio import library
 from labs.studio.dealt.pools import PRACTICE_SLUG
@@ -28,12 +27,17 @@ from tests.studio_cases import pass_brief
 
 pytestmark = pytest.mark.django_db
 CHAPTERS = {slug for slug, brief in library.briefs().items() if brief.chapter}
-GALLERIES = {"lab": "/labs/", "exercise": "/exercises/", "brief": "/studio/"}
+GALLERIES = {
+    "lab": "/practice/labs/",
+    "exercise": "/practice/exercises/",
+    "brief": "/practice/briefs/",
+}
 
 
 def cards(client, kind):
     """The HTML of each card by its slug, in the order of the page."""
-    found = re.findall(r'<li class="gallery-card">.*?</li>', client.get(GALLERIES[kind]).text, re.S)
+    listed = client.get(GALLERIES[kind]).text.partition('id="by-lesson"')[2]
+    found = re.findall(r'<li class="gallery-card">.*?</li>', listed, re.S)
     return {re.search(r'href="[^"]*/([\w-]+)/"', one)[1]: one for one in found}
 
 
@@ -66,14 +70,10 @@ def test_a_visitor_sees_every_card_in_the_order_of_the_course(client, kind):
     listed = {slug: one for slug, one in listings()[kind].items() if slug not in CHAPTERS}
 
     def place(slug):
-        return [int(part) for part in listed[slug].lesson.split(".")], listed[slug].position
+        lesson = [int(part) for part in listed[slug].lesson.split(".") if part]
+        return not lesson, lesson, listed[slug].position
 
-    expected = list(listed)
-    if kind == "lab":  # within each group
-        others = sorted(set(listed) - set(FEATURED), key=place)
-        others.sort(key=lambda slug: list(GROUPS).index(listed[slug].group))
-        expected = ["raft", "sharding", "caching", *others]
-    assert list(shown) == expected
+    assert list(shown) == sorted(listed, key=place)
     for slug, html in shown.items():
         assert find_drawing(kind, slug) in html
         assert listings()[kind][slug].difficulty.capitalize() in html
@@ -87,14 +87,14 @@ def test_an_addition_gets_defaults_and_stands_after_the_others_of_its_lesson():
         for slug, lessons in named.items()
     )
     assert [card.slug for card in ordered] == ["raft", "own", "resilience", "studio", "nowhere"]
-    html = render_to_string("parts/cards.html", {"cards": ordered[1:2]})
+    html = render_to_string("parts/cards.html", {"cards": ordered[1:2], "names_lesson": True})
     assert render_to_string("pictures/lab.svg") in html
     assert "Lesson 8.5" in html and "Medium" in html and "30 min" in html
     assert "<b>" not in html and "<i>" not in html
 
 
 def test_a_labs_card_file_needs_only_what_differs_from_the_defaults(tmp_path):
-    (tmp_path / "card.yaml").write_text("difficulty: hard")
+    (tmp_path / "card.yaml").write_text("difficulty: hard\ngroup: data")
     listing = read_lab_listing(tmp_path, ("8.5",))
     assert (listing.lesson, listing.difficulty, listing.minutes) == ("8.5", "hard", 30)
     (tmp_path / "card.yaml").write_text("lesson: 8.10\nminutes: 5")
@@ -127,7 +127,6 @@ def test_a_lab_shows_its_student_the_challenges_that_they_took_on(as_user, alice
         "locks": ("done", f"{len(locks)} of {len(locks)} challenges"),
     }
     assert states(as_user(bob), "lab") == {}
-    assert "Not started" in cards(as_user(bob), "lab")["raft"]
 
 
 def test_an_exercise_shows_its_student_that_it_is_passed(as_user, alice, bob):
@@ -162,7 +161,7 @@ def test_a_story_is_cut_after_a_sentence_where_it_can_be():
     assert opening("word " * 40).endswith("word…")
 
 
-def test_the_home_page_leads_a_visitor_to_all_three_galleries(client):
+def test_the_home_page_leads_a_visitor_to_three_tabs_of_practice(client):
     ways = re.search(r'<section class="ways">.*?</section>', client.get("/").text, re.S)[0]
     assert re.findall(r'href="(.*?)"', ways) == list(GALLERIES.values())
     assert ways.count("<svg") == 3
@@ -197,7 +196,7 @@ def test_a_lesson_and_its_preview_show_cards_with_the_state_of_the_reader(
         assert "Optional planted bug" in bug and "Medium" in bug
         assert 'href="/studio/briefs/shop/"' in shop and "The budget is" in shop
     states = [re.findall(r"gallery-state ?(\w*)", one) for one in cards_in(hers).values()]
-    assert states == [["done"], [""], ["started"]]
+    assert states == [["done"], [], ["started"]]
     assert "gallery-state" not in visitors
 
 

@@ -43,7 +43,7 @@ def judged(client, source, page=PAGE, test=""):
 def test_every_page_says_what_its_tests_do_and_keeps_the_solution_for_staff(
     client, as_user, instructor
 ):
-    track, staff = client.get("/exercises/").text, as_user(instructor)
+    track, staff = client.get("/practice/exercises/").text, as_user(instructor)
     for slug in (*registry.exercises(), *registry.bugs()):
         exercise, address = registry.find(slug), f"/exercises/{slug}/"
         page = client.get(address).text
@@ -139,11 +139,11 @@ def test_a_pass_leads_on_along_the_route_or_to_another_exercise(student, monkeyp
 
 def test_only_all_tests_pass_an_exercise_and_it_stays_passed(student):
     assert "No violation in this run" in judged(student, RIGHT, test=ECHO.tests[0].name)
-    assert "Passed" not in student.get("/exercises/").text
+    assert "Passed" not in student.get("/practice/exercises/").text
     assert "You have passed" in judged(student, RIGHT)
     page = judged(student, WRONG)
     assert "Violated" in page and "&lt;b&gt;no" in page and "<b>no" not in page
-    assert "Passed" in student.get("/exercises/").text
+    assert "Passed" in student.get("/practice/exercises/").text
 
 
 def test_a_crash_names_its_line_whatever_it_says(student):
@@ -263,7 +263,7 @@ def test_a_bug_is_passed_by_a_schedule_and_a_repair(student, alice, monkeypatch)
     assert "no schedule yet" in checked()
     Run.objects.update(origin=Run.Origin.NEW)
     assert "Your schedule breaks the node" in checked()
-    assert "Not fixed yet" in student.get("/exercises/").text
+    assert "Not fixed yet" in student.get("/practice/exercises/").text
     assert "You have passed" in judged(student, bug.repair.reference.text, page)
 
 

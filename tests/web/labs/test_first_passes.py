@@ -10,6 +10,7 @@ from academy.accounts import guests
 from academy.learning.completion import Completion
 from academy.studio import jobs, passes
 from academy.studio.models import Design, FirstPass, Judgement
+from academy.studio.views import list_cards
 from labs.catalog.studio.design import plain
 from labs.studio import library
 from tests.studio_cases import STRONG, WEAK, drawn, pass_brief, send
@@ -37,7 +38,7 @@ def test_the_first_pass_stays_when_the_design_changes_or_goes(as_user, alice, bo
     kept = passes.find(alice, "shop")
     assert (first.drawing, kept.drawing, kept.verdict) == (STRONG, WEAK, PASSED)
     assert Completion([alice.pk]).briefs[alice.pk] == {"shop": first.passed_at}
-    assert [card.slug for card in hers.get("/studio/").context["cards"] if card.done] == ["shop"]
+    assert [card.slug for card in list_cards(alice) if card.done] == ["shop"]
     assert not passes.list_passed(bob)
 
 

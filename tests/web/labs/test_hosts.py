@@ -117,6 +117,6 @@ def test_a_planted_bug_is_an_unlisted_lab_that_shows_its_node_alone(client):
     worker.simulate(run_id, 2_000_000, stream.Cursor())
     assert stream.top(run_id).index == 1
     assert client.get(f"/runs/{run_id}/").status_code == 200
-    assert slug not in client.get("/labs/").text
+    assert slug not in client.get("/practice/labs/").text
     files = client.get(f"/labs/{slug}/source/").json()["files"]
     assert [file["name"] for file in files] == ["node.py"]

@@ -146,8 +146,8 @@ def test_whoever_reads_on_during_the_judging_is_led_back(hers, shift, as_user, b
     url = shift.get_absolute_url()
     Shift.objects.update(post_mortem={"trigger": 0})
     assert "Read on in the meantime" in hers.get(url).text
-    onward = hers.post(f"{url}leave/", {"next": "/labs/"}, follow=True)
-    assert onward.redirect_chain == [("/labs/", 302)] and f'<a href="{url}">' in onward.text
+    onward = hers.post(f"{url}leave/", {"next": "/runs/"}, follow=True)
+    assert onward.redirect_chain == [("/runs/", 302)] and f'<a href="{url}">' in onward.text
     assert f'<a href="{url}">The debrief' in hers.get("/progress/").text
     assert "Debrief of the night" in hers.get("/on-call/incidents/shop/").text
     assert hers.post(f"{url}leave/", {"next": "//elsewhere.example/"})["Location"] == "/progress/"
@@ -159,7 +159,7 @@ def test_nothing_tells_the_trigger_from_a_decoy_before_the_debrief(hers, alice, 
     url = shift.get_absolute_url()
     places = [box.id for box in shift.variant.design.boxes]
     paths = [f"{url}?at={at}&tab={tab}" for at in places for tab in console.TABS]
-    galleries = ("/on-call/", "/on-call/incidents/shop/")
+    galleries = ("/practice/incidents/", "/on-call/incidents/shop/")
 
     def look():
         pages = [hers.get(path) for path in (*paths, f"{url}post-mortem/", *galleries)]
@@ -276,7 +276,7 @@ def test_a_site_adds_an_incident_in_its_own_folder(hers, own_folder):
     (own_folder / "typo.yaml").write_text(text.replace("stall, of: $a", "stall, of: $d"))
     steps.list_cards.cache_clear()
     assert steps.find_step(Line("incident", "cafe"), ()).title == "The café"
-    assert "typo" not in hers.get("/on-call/").text
+    assert "typo" not in hers.get("/practice/incidents/").text
     assert "The café" in hers.post("/on-call/start/", {"incident": "cafe"}, follow=True).text
     with pytest.raises(CommandError, match=r"typo\.yaml: There is no component called \$d"):
         call_command("incidents")

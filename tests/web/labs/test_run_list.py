@@ -56,7 +56,7 @@ def test_the_list_shows_ones_own_runs_and_no_others(alice, bob, run, as_user):
 
 def test_a_visitor_sees_an_empty_list_and_the_way_to_a_lab(client):
     page = client.get(reverse("labs:runs")).content.decode()
-    assert "You have no runs" in page and reverse("labs:labs") in page
+    assert "You have no runs" in page and reverse("practice", args=["labs"]) in page
     assert 'type="file"' not in page
 
 

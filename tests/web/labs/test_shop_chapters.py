@@ -198,7 +198,7 @@ def test_a_guest_who_logs_in_loses_no_chapter(hers, alice, as_user):
     theirs.post("/studio/shop/shop-0/compare/", {"choice": "Two machines."})
 
     guests.adopt(guest, alice)
-    assert urls["account"] in hers.get("/studio/").text
+    assert urls["account"] in hers.get("/practice/briefs/").text
     assert hers.get("/studio/briefs/shop-0/").url == urls["guest"]
     assert hers.get("/studio/briefs/shop-2/").url == worked_on
     assert "Two machines." in hers.get(DOCUMENT).text

@@ -62,7 +62,7 @@ def test_every_brief_opens_and_no_page_or_run_has_a_hidden_day(hers):
         if brief.chapter:  # it hides nothing
             continue
         secrets[slug] = [d.title for d in brief.days if d.hidden and d.title not in brief.story]
-    listed = hers.get("/studio/").text
+    listed = hers.get("/practice/briefs/").text
     for slug, titles in secrets.items():
         assert f"/studio/briefs/{slug}/" in listed
         url = drawn(hers, brief=slug)
@@ -283,7 +283,7 @@ def test_a_verdict_of_an_earlier_judge_is_still_shown_with_its_mark(hers):
     Judgement.objects.update(state="done", conditions="earlier", verdict=EARLIER_VERDICT)
     page = hers.get(url).text
     assert "judge has changed since" in page and "<dd>25 %</dd>" in page and "Watch the" not in page
-    assert "Last verdict: 25 %" in hers.get("/studio/").text
+    assert "Last verdict: 25 %" in hers.get("/practice/briefs/").text
 
 
 def test_a_verdict_stays_current_until_more_than_the_wording_changes(hers, lesson_source):

@@ -65,7 +65,7 @@ def test_free_play_opens_with_a_short_task_and_several_actions(slug):
 
 @pytest.mark.django_db
 def test_the_address_of_free_play_may_name_a_subject(client):
-    assert 'href="/labs/locks/?play"' in client.get("/labs/").text
+    assert 'href="/labs/locks/?play"' in client.get("/practice/labs/").text
     assert 'data-subject="timeline"' in client.get("/labs/locks/?play").text
     page = client.get("/labs/locks/?play=majority").context
     assert (page["figure"], page["scenario"].name) == (None, "quorum")

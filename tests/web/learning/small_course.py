@@ -56,7 +56,9 @@ def next_on(client, address):
 
 def follow_continue(client):
     """Where Continue in the bar leads, or None if the bar has none."""
-    link = re.search('<a class="continue" href="([^"]*)"', client.get("/concepts/").text)
+    link = re.search(
+        '<a class="button small continue" href="([^"]*)"', client.get("/concepts/").text
+    )
     return client.get(link[1])["Location"] if link else None
 
 

@@ -14,7 +14,7 @@ from labs.studio import library
 from lessons.content import concepts
 from lessons.content.sections import sections
 from lessons.content.text import parse
-from lessons.models import Lesson, SearchEntry
+from lessons.models import Audience, Lesson, SearchEntry
 from lessons.publishing import revisions
 from lessons.search import english, indexing, queries
 from lessons.search import views as search_views
@@ -401,3 +401,12 @@ def test_the_bar_has_a_box_and_a_link_and_the_search_has_one_box(client, course)
     assert 'href="/search/" aria-label="Search"' in home
     page = Client().get("/search/").content.decode()
     assert page.count("data-search") == 1
+
+
+def test_a_lessons_number_finds_that_lesson_first_unless_it_is_hidden(course, lesson_source):
+    revisions.take_file(lesson_source("9.3", "More", "\n## After 9.1 {#after}\n\nSee 9.1.\n"))
+    for words in ("9.1", "Lesson 9.1"):
+        found = queries.search_entries(words).results
+        assert found[0].url == "/lessons/9.1/" and {one.kind for one in found} == {"Lesson 9.1"}
+    Lesson.objects.filter(number="9.1").update(audience=Audience.DATED)
+    assert "Clocks" not in titles("9.1")

@@ -80,10 +80,11 @@ def read_pages(user, steps):
 
 
 @pytest.mark.parametrize("route", ["essentials", "whole-module"])
-def test_the_shop_is_the_first_task_and_each_later_lesson_ends_with_its_chapter(route):
+def test_the_shop_follows_the_first_page_and_each_later_lesson_ends_with_its_chapter(route):
     outlines = outline_texts({file.number: file.text for file in LESSONS})
     steps = list_steps(list_routes()[route], outlines)
-    first = next(step.name for step in steps if not step.page)
+    opening, first, *_ = (step.name for step in steps if step.kind != "quiz")
+    assert opening == "8.0/stops"
     steps = [step for step in steps if step.name not in ("your-shop", "client")]
     _, *last = {step.lesson: step.name for step in steps}.values()
     assert [first, *last] == CHAPTERS

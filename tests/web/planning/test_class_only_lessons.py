@@ -61,7 +61,7 @@ LISTS = [
     "/concepts/",
     "/concepts/majority/",
     "/quizzes/",
-    "/studio/",
+    "/practice/briefs/",
     "/progress/",
     "/search/?q=stripes",
 ]

@@ -124,7 +124,7 @@ def test_hidden_days_stay_hidden_until_feedback_is_released(begin, as_user, alic
     seen += [*(hers.get(page).text for page in pages), "".join(export.pieces(alice))]
     assert [SECRET in page for page in seen] == [False] * len(seen)
     assert client.get(f"/studio/briefs/{SLUG}/").status_code == 404
-    assert "kiosk" not in client.get("/studio/").text
+    assert "kiosk" not in client.get("/practice/briefs/").text
 
 
 def test_nothing_is_passed_on_during_an_attempt(begin, as_user, alice, bob):

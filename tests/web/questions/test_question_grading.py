@@ -803,7 +803,7 @@ def test_the_key_is_shown_where_it_may_be():
     assert [order.index(f"<li>{one}") for one in "ABCD"] == sorted(
         order.index(f"<li>{one}") for one in "ABCD"
     )
-    assert "A <b>before</b> B" in order
+    assert "“A” <b>comes before</b> “B”." in order
     page = shown("single", {"choice": ["a"]}, review=True, key=True)
     assert page.count("Correct answer") == 1
     assert page.index('value="b"') < page.index("Correct answer")

@@ -335,7 +335,7 @@ def test_readers_see_no_questions_and_their_author_does(
         "Too few.",
         "Raft <b>belongs to</b> One leader",
         "<b>1.</b> It appends.",
-        "A <b>before</b> B",
+        "“A” <b>comes before</b> “B”.",
         "<b>0.5 of the points</b> 75..300<p>Roughly.</p>",
         "crash-leader",
         "elect-after-crash",

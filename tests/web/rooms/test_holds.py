@@ -49,10 +49,10 @@ def test_other_sessions_and_tokens_are_held(attempt, laptop, client, alice, bob,
     client.force_login(alice, "django.contrib.auth.backends.ModelBackend")
     for session in (laptop, client):
         assert session.get("/lessons/9.1/").url == f"/attempts/{attempt.pk}/"
-        assert 'href="/labs/"' not in session.get("/", follow=True).text
+        assert 'href="/practice/"' not in session.get("/", follow=True).text
         assert session.get(f"/ask/?place=attempt:{attempt.pk}:1").status_code == 200
         assert session.get("/ask/?place=page:9.1:").status_code == 302
-    assert 'href="/labs/"' in as_user(bob).get("/", follow=True).text
+    assert 'href="/practice/"' in as_user(bob).get("/", follow=True).text
 
 
 def test_only_the_runs_and_designs_of_the_exam_are_open(attempt, laptop, alice, as_user):

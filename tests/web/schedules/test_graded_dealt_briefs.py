@@ -294,7 +294,7 @@ def test_practice_of_a_graded_question_deals_from_the_other_pool(set_quiz, hers,
     version = lifecycle.begin(bob, schedule.quiz).items.get().question_version
     deals = (dealing.deal(version, str(n), dealing.Purpose.PRACTICE) for n in range(20))
     assert graded.isdisjoint(map(dealing.get_variant_id, deals))
-    assert hers.get("/studio/").status_code == 200
+    assert hers.get("/practice/briefs/").status_code == 200
 
 
 def test_grading_withholds_nothing_from_practice(schedule, alice):

@@ -26,8 +26,8 @@ def root(as_user, person):
 
 
 def test_an_entry_has_the_name_of_the_page_that_it_opens(root):
-    entries = read(root, "/admin/").select(".menu-list a:not(.narrow-only), #nav-sidebar-apps a")
-    assert len(entries) == 13
+    entries = read(root, "/admin/").select(".menu-list a, #nav-sidebar-apps a")
+    assert len(entries) == 18
     for entry in entries:
         *_, label = entry.stripped_strings
         assert label.lower() in read(root, entry["href"]).title.text.lower()

@@ -209,7 +209,7 @@ def test_an_address_with_a_nul_is_refused_before_anything_is_asked_for_it(
 
 @pytest.mark.django_db
 def test_a_percent_sign_before_two_zeros_is_no_nul(client):
-    assert client.get("/labs/?note=100%2500").status_code == 200
+    assert client.get("/concepts/?note=100%2500").status_code == 200
 
 
 @pytest.mark.django_db
@@ -235,28 +235,22 @@ def test_every_page_has_an_icon(as_user, administrator, path):
 
 @pytest.mark.django_db
 def test_narrow_screens_have_a_menu_with_all_the_bar_leaves_out(client, as_user, alice):
+    places = ["/progress/", "/studio/shop/", "/practice/"]
     menu = r'<details class="menu.*?</details>'
     stranger = re.search(menu, client.get("/").content.decode(), re.S)[0]
     assert re.findall(r'href="([^"]+)"', stranger) == [
-        "/labs/",
-        "/exercises/",
-        "/studio/shop/",
-        "/studio/",
-        "/on-call/",
+        *places,
         "/concepts/",
         "/accounts/login/",
         "/accounts/signup/",
     ]
     own = re.search(menu, as_user(alice).get("/").content.decode(), re.S)[0]
     listed = [
+        *places,
         "/classes/",
-        "/labs/",
-        "/exercises/",
-        "/studio/shop/",
-        "/studio/",
-        "/on-call/",
-        "/concepts/",
         "/progress/",
+        "/path/review/",
+        "/concepts/",
         "/calendar/",
         "/accounts/data/",
     ]

@@ -161,6 +161,7 @@ def find_values(school_class: SchoolClass, student: User) -> dict[str, Values]:
         "/lessons/<number>/draft/": {"pk": draft.pk},
         "/manual/": {"slug": "exams"},
         "/manual/images/": {"slug": "class"},
+        "/practice/": {"kind": "briefs"},
         "/concepts/": {"slug": "majority"},
         "/topics/": {"slug": "consensus"},
         "/admin/": {"app_label": "lessons"},

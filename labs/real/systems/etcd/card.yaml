@@ -2,4 +2,3 @@ lesson: "8.5"
 position: 2
 difficulty: medium
 minutes: 20
-group: agreement

@@ -2,4 +2,3 @@ lesson: "8.3"
 position: 9
 difficulty: medium
 minutes: 30
-group: data

@@ -2,4 +2,3 @@ lesson: "8.3"
 position: 7
 difficulty: medium
 minutes: 25
-group: agreement

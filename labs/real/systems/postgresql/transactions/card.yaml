@@ -2,4 +2,3 @@ lesson: "8.3"
 position: 8
 difficulty: medium
 minutes: 20
-group: data

@@ -2,4 +2,3 @@ lesson: "8.9"
 position: 3
 difficulty: easy
 minutes: 15
-group: traffic
