@@ -69,7 +69,7 @@ def test_a_first_lesson_reaches_a_class_in_twenty_actions(page, live_site):
     log_in(page, live_site, ines)
     page.goto(f"{live_site}/classes/")
 
-    author.click(page.get_by_role("navigation", name="Site"), "Lessons", "link")
+    author.click(page.get_by_role("navigation", name="Teaching"), "Lessons", "link")
     author.click(page, "Write a new lesson", "link")
     author.type(page.get_by_label("Title", exact=True), "Leaders")
     author.click(page, "Create the lesson")

@@ -136,6 +136,6 @@ def test_a_date_is_printed_once_and_the_admin_shares_the_theme(new_context, live
     sidebar.get_by_role("button", name="Close").click()
     expect(sidebar).to_be_hidden()
     page.set_viewport_size({"width": 1280, "height": 720})
-    page.get_by_role("navigation", name="Site").get_by_role("link", name="Classes").click()
+    page.get_by_role("navigation", name="Teaching").get_by_role("link", name="Classes").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Classes")
     expect(root).to_have_attribute("data-theme", "dark")

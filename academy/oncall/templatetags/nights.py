@@ -13,13 +13,13 @@ from academy.studio.chapters.shops import Shop
 register = template.Library()
 
 
-@register.inclusion_tag("oncall/nights/on_shop_page.html", takes_context=True)
-def show_nights_on_shop_page(context: Any, shop: Shop) -> dict[str, Any]:
+@register.simple_tag(takes_context=True)
+def describe_nights(context: Any, shop: Shop) -> dict[str, Any]:
     history = read_history(context.request.user, shop)
     return {
         "first": history.first_chapter,
-        "is_due": history.is_open,
-        "night": history.current,
+        "is_open": history.is_open,
+        "current": history.current,
         "standing": records.describe_standing(history),
     }
 
