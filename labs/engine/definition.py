@@ -23,7 +23,7 @@ from labs.engine.goals import CLUSTER, Challenge, Switch
 from labs.engine.histories.consistency import CHECKERS, LINEARIZABLE
 from labs.engine.histories.keys import MODELS
 from labs.engine.histories.rows import TYPES
-from labs.engine.measures import Given, Measure
+from labs.engine.measures import Dealer, Given, Measure
 from labs.engine.network import LinkSpec
 from labs.engine.node import Node
 from labs.engine.parameters import Parameter as Parameter
@@ -175,6 +175,7 @@ class Lab:
     transient: tuple[str, ...] = ()
     measures: tuple[Measure, ...] = ()  # what a question can ask of a run
     givens: tuple[Given, ...] = ()  # what it can show, so that the answer can be reasoned out
+    dealers: tuple[Dealer, ...] = ()  # what can set up its run
     puzzles: tuple[type[Puzzle], ...] = ()  # the families that a question can deal
     # no longer offered, but still carried out for the logs and scripts that have them
     retired_actions: tuple[Action, ...] = ()
@@ -219,7 +220,7 @@ class Lab:
         if strange := set(self.transient) - {invariant.name for invariant in self.invariants}:
             raise DefinitionError(f"The lab {self.slug} has no invariant {min(strange)}.")
         self._check_histories()
-        for what in ("measures", "givens", "puzzles"):
+        for what in ("measures", "givens", "dealers", "puzzles"):
             of = getattr(self, what)
             if len({one.name for one in of}) < len(of):
                 raise DefinitionError(
@@ -517,6 +518,7 @@ def _info(lab: Lab) -> Mapping[str, Any]:
             for m in lab.measures
         ],
         "givens": [{"name": g.name, "title": g.title, "at": g.at} for g in lab.givens],
+        "dealers": [{"name": d.name, "title": d.title} for d in lab.dealers],
         "puzzles": [{"name": p.name, "title": p.title} for p in lab.puzzles],
         "checkers": [
             {"name": i.name, "title": i.title, "text": i.text, "failure": i.failure}

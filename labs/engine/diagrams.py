@@ -75,3 +75,13 @@ class SpaceTime(Diagram):
 
     process: int
     cause: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Tree(Diagram):
+    """Boxes, each with an arrow from the row that the column `parent` names. The first row is the
+    root. `edge` is written on the arrow, and `note` in the box.
+    """
+
+    parent: int
+    edge: str = ""

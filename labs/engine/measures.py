@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Literal
 
 from labs.engine import faults
+from labs.engine.actions import ScriptEntry
 from labs.engine.chunks import Run
 from labs.engine.commands import Command
 from labs.engine.diagrams import Diagram
@@ -103,6 +104,25 @@ class Given:
     title: str
     show: Callable[[Moment], Table]
     at: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class Deal:
+    """The parameters of one student's run, and what is done to it."""
+
+    parameters: Mapping[str, Any]
+    script: tuple[ScriptEntry, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Dealer:
+    """Sets up a question's run from its seed, where alternatives for each parameter are not enough.
+    `deal` takes the lab and the seed, and raises Unclear.
+    """
+
+    name: str
+    title: str
+    deal: Callable[[Lab, int], Deal]
 
 
 def ask_which(count: Callable[[Moment], Measured]) -> Callable[[Moment], Measured]:

@@ -39,7 +39,7 @@ from labs.users import AnyUser
 
 # What the player expects of a lab, and the labs of the first release do not say.
 LATER_FIELDS: dict[str, Any] = {"outcomes": [], "labels": {}}
-UNUSED = ("brief", "figures", "measures", "givens", "puzzles", "story")  # by the player
+UNUSED = ("brief", "figures", "measures", "givens", "dealers", "puzzles", "story")  # by the player
 
 
 def player_context(

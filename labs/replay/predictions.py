@@ -26,7 +26,7 @@ from labs.engine.commands import Command
 from labs.engine.definition import Arg, Lab
 from labs.engine.diagrams import Diagram
 from labs.engine.errors import LabError, ParameterError
-from labs.engine.measures import Given, Measure, Measured, Moment, Table, Unclear
+from labs.engine.measures import Dealer, Given, Measure, Measured, Moment, Table, Unclear
 from labs.live.checkpoints import code_digest
 from labs.models import Run, RunCommand
 from labs.releases import installed
@@ -164,6 +164,11 @@ def measure_of(lab: Lab, name: str) -> Measure:
 
 def given_of(lab: Lab, name: str) -> Given:
     return _named(lab, "given", name, lab.givens)
+
+
+def dealer_of(lab: Lab, name: str) -> Dealer:
+    dealer: Dealer = _named(lab, "dealer", name, lab.dealers)
+    return dealer
 
 
 def _named(lab: Lab, what: str, name: str, of: Sequence[Any]) -> Any:
@@ -330,6 +335,7 @@ __all__ = [
     "Observation",
     "Unavailable",
     "Unclear",
+    "dealer_of",
     "facts",
     "given_of",
     "is_current",

@@ -6,6 +6,7 @@ from labs.catalog.studio import panels
 from labs.catalog.studio.actions import ACTIONS, LINK_FAULTS, resolve
 from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.cluster import setup
+from labs.catalog.studio.customers.questions import DEALERS, GIVENS, MEASURES
 from labs.catalog.studio.database import Replicate, Replicated
 from labs.catalog.studio.design import Design, normal, plain
 from labs.catalog.studio.figures import FIGURES, INSTANCES_MAX, NIGHT
@@ -53,6 +54,9 @@ LAB = Lab(
     ),
     invariants=(ObjectivesMet, Accounted, NothingLost, JobsInTime, NoDuplicates, OneLeader),
     figures=FIGURES,
+    measures=MEASURES,
+    givens=GIVENS,
+    dealers=DEALERS,
     constants={"instances_max": INSTANCES_MAX, "warm_us": WARM_US},
     messages=MESSAGES
     | {

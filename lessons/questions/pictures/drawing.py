@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from typing import Any
 
 from labs.engine.measures import Table
-from lessons.questions.pictures import axes, grids, ring
+from lessons.questions.pictures import axes, grids, ring, trees
 from lessons.questions.pictures.rows import Layout, StoredTable, describe_row
 
 KINDS = {  # the template and the layout
@@ -14,6 +14,7 @@ KINDS = {  # the template and the layout
     "tiles": ("tiles", grids.lay_out_tiles),
     "spacetime": ("space_time", grids.lay_out_space_time),
     "ring": ("ring", ring.lay_out_ring),
+    "tree": ("tree", trees.lay_out_tree),
 }
 
 
@@ -34,6 +35,15 @@ def draw_table(table: StoredTable) -> Layout:
         "template": f"quizzes/pictures/{template}.html",
         "table": table,
     }
+
+
+def divide_tables(
+    tables: Sequence[StoredTable], is_answered_in_picture: bool
+) -> tuple[list[StoredTable], list[StoredTable]]:
+    """The plain tables that stand before the pictures, and those that follow the last one."""
+    drawn = [position for position, table in enumerate(tables) if "diagram" in table]
+    end = drawn[-1] if drawn and not is_answered_in_picture else len(tables)
+    return [table for table in tables[:end] if "diagram" not in table], list(tables[end + 1 :])
 
 
 def place_options(

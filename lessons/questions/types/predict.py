@@ -19,7 +19,7 @@ from django.utils.html import format_html, format_html_join
 from labs import runs
 from labs.engine.definition import ENGINE_VERSION
 from labs.engine.errors import LabError
-from labs.engine.measures import MOMENT_US_MAX
+from labs.engine.measures import MOMENT_US_MAX, Deal
 from labs.replay import predictions
 from lessons.content.problems import Problem
 from lessons.questions import (
@@ -56,6 +56,7 @@ SCRIPT = re.compile(rf"{MOMENT}\s+(?P<step>[a-z][a-z0-9_-]{{0,60}}(\([^()]{{0,12
 LOOK = re.compile(rf"(?P<name>[a-z][a-z0-9_-]{{0,60}})(\s+at\s+{MOMENT})?")
 STEPS_MAX = 20
 SHOWS_MAX = 4
+SHORT_OPTION_MAX = 24  # characters, that fit into a narrow column
 SEEDS_MAX = 60  # that are tried until a run is clear
 # The parts of what is dealt that a student sees. Runs that agree in them are one variant.
 VISIBLE = ("told", "tables", "options")
@@ -70,6 +71,7 @@ class Predict(QuestionType):
         {
             "lab",
             "scenario",
+            "dealer",
             "script",
             "measure",
             "show",
@@ -122,6 +124,12 @@ class Predict(QuestionType):
         }
         if shows:
             answers.spec["shows"] = [{"name": found["name"], "at": found["at"]} for found in shows]
+        if dealer := raw.options.get("dealer"):
+            answers.spec["dealer"] = dealer
+            if script or answers.spec["parameters"]:
+                what = "The question has a dealer, and also a script or parameters."
+                advice = "The dealer sets up the whole run. Remove the parameters and the steps."
+                answers.problems.append(self.problem(raw.line, what, "only one.", advice=advice))
         for option, part in TELLING.items():
             if names := raw.options.get(option, "").replace(",", " ").split():
                 answers.spec[part] = names
@@ -151,7 +159,9 @@ class Predict(QuestionType):
             choices=tuple((one["name"], one["label"]) for one in info.get("parameters", ())),
             group=labs.PARAMETERS,
         )
+        dealers = labs.titles(info, "dealers")
         own = (
+            *([forms.select("dealer", "Dealer", dealers, "None")] if dealers else ()),
             moments("script", "What happens", "steps", STEPS_MAX, "{at}s {name}"),
             moments("show", "What students are shown", "givens", SHOWS_MAX, "{name} at {at}s"),
             moments("measure", "What they predict", "measures", 1, "{name} at {at}s"),
@@ -234,6 +244,11 @@ class Predict(QuestionType):
             for name in spec.get(part, ())
             if name not in {one["name"] for one in info["parameters"]}
         ]
+        dealers = dict(labs.titles(info, "dealers"))
+        if "dealer" in spec and spec["dealer"] not in dealers:
+            found.append(
+                labs.unknown(question, "dealer", spec["dealer"], dealers, ":dealer: shop-1")
+            )
         looks = [
             ("given", look, info.get("givens", ()), ":show: patience at 2s")
             for look in spec.get("shows", ())
@@ -335,14 +350,18 @@ class Predict(QuestionType):
         chosen = answer if isinstance(answer, list) else [answer]
         pictures = [drawing.draw_table(table) for table in dealt["tables"] if "diagram" in table]
         listed = drawing.place_options(pictures, dealt["options"], chosen)
+        is_in_picture = len(listed) < len(dealt["options"])
+        before, after = drawing.divide_tables(dealt["tables"], is_in_picture)
         return {
             **{name: dealt[name] for name in ("title", "kind", "unit")},
             "told": list_settings(dealt),
-            "tables": [table for table in dealt["tables"] if "diagram" not in table],
+            "tables": before,
+            "closing_tables": after,
             "pictures": pictures,
-            "answers_in_picture": len(listed) < len(dealt["options"]),
+            "answers_in_picture": is_in_picture,
             "input_type": "checkbox" if dealt["kind"] == "set" else "radio",
             "options": [{"text": option, "marked": option in chosen} for option in listed],
+            "has_long_options": any(len(option) > SHORT_OPTION_MAX for option in listed),
             "value": answer or "",
             "blank": answer is None,
         }
@@ -491,15 +510,21 @@ def asked_of(
             f"The last moment is {last_us / 1e6:.1f} s; {MOMENT_US_MAX // 1_000_000} s is the "
             f"limit."
         )
-    return lambda seed: predictions.Asked(
-        lab=lab.slug,
-        scenario=spec["scenario"],
-        parameters=parameters,
-        seed=seed,
-        script=script,
-        shows=shows,
-        measure=measure,
-    )
+    dealer = predictions.dealer_of(lab, spec["dealer"]) if "dealer" in spec else None
+
+    def ask(seed: int) -> predictions.Asked:
+        deal = dealer.deal(lab, seed) if dealer else Deal(parameters, tuple(script))
+        return predictions.Asked(
+            lab=lab.slug,
+            scenario=spec["scenario"],
+            parameters=deal.parameters,
+            seed=seed,
+            script=deal.script,
+            shows=shows,
+            measure=measure,
+        )
+
+    return ask
 
 
 def clear(
@@ -510,8 +535,8 @@ def clear(
     """
     asked, reason = asked_of(spec, written), "no seed was tried"
     for number in range(SEEDS_MAX):
-        one = asked(labs.run_seed(seed, number))
         try:
+            one = asked(labs.run_seed(seed, number))
             return one, predictions.look(one)
         except predictions.Unclear as error:
             reason = str(error)

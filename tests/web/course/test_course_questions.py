@@ -16,7 +16,7 @@ from tests.web.course.course_text import LESSONS
 BANK_MIN = 220
 ASKED = range(12, 21)
 PREDICT_MIN, ORDERS_MIN = 18, 15
-PREDICTED = set(slugs()) - {"tickets", "studio", "tradeoffs"}
+PREDICTED = set(slugs()) - {"tickets", "tradeoffs"}
 
 
 @pytest.fixture(scope="module")
