@@ -3,6 +3,8 @@
 from lessons.content import concepts
 from lessons.content.pages import divide
 from lessons.item_bank.borrowing import locate_questions
+from lessons.item_bank.question_store import has_fixed_key
+from lessons.questions.registry import is_quick
 from lessons.routes.files import list_routes
 from tests.web.course.course_text import LESSONS
 
@@ -55,3 +57,17 @@ def test_each_concept_of_essentials_has_three_quick_questions_that_are_not_all_e
         for slug, levels in difficulties.items()
         if len(levels) < QUESTIONS_PER_CONCEPT_MIN or set(levels) == {"easy"}
     } == {}
+
+
+def test_a_draft_finds_an_easy_and_a_harder_question_on_each_page_of_essentials():
+    """They need no other page, so they fit any weeks in which the page is read."""
+    pages = {name for kind, name in list_routes()["essentials"].lines if kind == "page"}
+    missing = {(page, level) for page in pages for level in ("easy", "harder")}
+    for lesson in LESSONS:
+        for question in locate_questions(lesson.text):
+            page, *others = {PAGE_OF_ANCHOR[anchor] for anchor in question.pages}
+            gap = (page, "easy" if question.difficulty == "easy" else "harder")
+            is_wanted = gap in missing and not others and is_quick(question.type)
+            if is_wanted and not has_fixed_key(question):
+                missing.remove(gap)
+    assert sorted(missing) == []
