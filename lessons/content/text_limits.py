@@ -11,8 +11,8 @@ from lessons.content.problems import Problem
 
 # Reading Markdown takes time with the square of a paragraph's length, so these together keep any
 # text, however it is made, under about four seconds.
-SOURCE_BYTES_MAX = 256 * 1024
-LINES_MAX = 4500
+SOURCE_BYTES_MAX = 272 * 1024
+LINES_MAX = 4700
 PARAGRAPH_MAX = 5000  # characters in lines that follow each other without an empty one
 DEPTH_MAX = 12  # quotation marks and lists inside each other, at the beginning of a line
 TWO_LESSONS = "two lessons instead of one"

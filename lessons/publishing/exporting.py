@@ -14,7 +14,7 @@ from lessons.media import folders, store
 from lessons.models import Lesson, LessonRevision, Origin
 
 Outcome = Literal["written", "unchanged", "refused", "overwritten"]
-BYTES_SHOWN_MAX = 4 * 1024 * 1024  # of a file that is compared; a lesson has at most 256 kB
+BYTES_SHOWN_MAX = 4 * 1024 * 1024  # of a file that is compared; a lesson has at most 272 kB
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -83,9 +83,9 @@ def test_a_text_that_is_too_large_stays_in_the_editor(editor):
         f"{ACE}.session.insert({{row: {ACE}.session.getLength(), column: 0}}, 'word "
         f"'.repeat(60000))"
     )
-    expect(editor.get_by_text("the limit is 262,144").first).to_be_visible()
+    expect(editor.get_by_text("the limit is 278,528").first).to_be_visible()
     editor.get_by_role("button", name="Publish").click()
-    expect(editor.get_by_text("Nothing was submitted.")).to_contain_text("the limit is 262,144")
+    expect(editor.get_by_text("Nothing was submitted.")).to_contain_text("the limit is 278,528")
     assert editor.evaluate(f"{ACE}.getValue().length") > 300_000
 
 

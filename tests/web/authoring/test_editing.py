@@ -242,7 +242,7 @@ BOMB = "\n".join(
         (
             'id: "9.1"\ntitle: T',
             "- a\n" * 10_000,
-            "The text has 10008 lines. Expected: at most 4500.",
+            "The text has 10008 lines. Expected: at most 4700.",
         ),
     ],
 )
