@@ -235,7 +235,10 @@ def do_the_homework(student):
     student.sees("Agreed extension")
     student.choose("Start the homework")
     student.page.get_by_role("main").get_by_role("textbox").fill("-1")
-    for choice in ("and Chen", "A copy of it near the visitors"):
+    visitors = student.page.get_by_text("Six visitors load it").inner_text()
+    cities = set(re.findall(r"[A-Z]\w+", visitors.partition("apart, in")[2].partition(".")[0]))
+    count = ("Two", "Three", "Four", "Five")[len(cities) - 2]
+    for choice in (count, "A copy of it near the visitors"):
         student.page.get_by_role("radio", name=choice).check()
     student.choose("Submit")
     expect(student.page.locator(".mark")).to_contain_text(re.compile("6[67]"), timeout=30_000)
