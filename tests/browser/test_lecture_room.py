@@ -103,3 +103,17 @@ def test_one_key_asks_an_unplanned_question_and_the_notes_can_restore_full_scree
     room.press("PageUp", "totals")
     room.press("b")
     expect(room.notes.get_by_text("The projector is blank")).to_be_visible()
+
+
+@pytest.mark.full
+def test_a_phone_ends_on_the_presenters_slide_although_one_arrives_late(room):
+    held = []
+    room.phone.route("**/lecture/", lambda route: held.append((route, route.fetch())), times=1)
+    room.press("PageDown")
+    expect(room.phone.get_by_text("Catching up with the lecture")).to_be_visible()
+    room.press("4")
+    room.press("Enter")
+    expect(room.projector.get_by_text("One way takes")).to_be_visible()
+    [(route, response)] = held
+    route.fulfill(response=response)
+    expect(room.phone.get_by_text("One way takes")).to_be_visible()

@@ -12,6 +12,7 @@ import { Presenter } from "./presenter.js";
 
 const LOOK_MS = 100; // so a scrub makes at most ten cues a second
 const REFRESH_MS_MAX = 1000; // a class does not ask for the next page at one instant
+const LATE_MS = 2000; // a shorter wait for the next page is not mentioned
 
 /** @param {HTMLElement} page */
 function openPoll(page) {
@@ -26,9 +27,11 @@ export class Attendance {
   cue = null;
   /** @type {Element | null} */
   player = null;
-  isBehind = false;
   leads = true;
   timer = 0;
+  /** When the page last was that of the lecture. */
+  together_ms = 0;
+  isReloading = false;
 
   /**
    * @param {HTMLElement} page
@@ -54,6 +57,10 @@ export class Attendance {
     );
   }
 
+  get isBehind() {
+    return this.cue !== null && (this.cue.lecture ?? "") !== this.page.dataset.id;
+  }
+
   get position() {
     const mode = document.hidden ? "away" : "following";
     return this.role?.position ?? { kind: "position", mode };
@@ -66,9 +73,16 @@ export class Attendance {
    */
   turnTo(page, leads) {
     this.role?.close();
-    Object.assign(this, { page, leads, role: null, player: null, isBehind: false });
+    Object.assign(this, { page, leads, role: null, player: null });
     this.poll = openPoll(page);
     this.connection.send(this.position);
+    if (this.isBehind) this.catchUp(); // the lecture has moved on while this page was loading
+  }
+
+  /** Each reload would cancel the one before, so on a slow network none would ever finish. */
+  reload() {
+    if (!this.isReloading) location.reload();
+    this.isReloading = true;
   }
 
   /** @param {Element} player */
@@ -89,7 +103,6 @@ export class Attendance {
   hear(cue) {
     const { page, player, connection } = this;
     this.cue = cue;
-    this.isBehind = (cue.lecture ?? "") !== page.dataset.id;
     if (this.isBehind) return void this.catchUp();
     if (this.role) return void this.role.hear(cue);
     page.dispatchEvent(new Event("cued", { bubbles: true })); // a night on call fetches its page
@@ -114,6 +127,7 @@ export class Attendance {
 
   look() {
     const now_ms = performance.now();
+    if (!this.isBehind) this.together_ms = now_ms;
     this.role?.report(now_ms);
     this.role?.showTask?.();
     const bar = this.page.querySelector(".lecture-bar");
@@ -141,6 +155,7 @@ export class Attendance {
       return { text: "You are logged out, or no longer in this class." };
     if (!cue) return { text: "Joining the lecture…" };
     if (connection.status !== "live") return { text: "The connection is lost. Trying again…" };
+    if (now_ms - this.together_ms > LATE_MS) return { text: "Catching up with the lecture…" };
     const text = presents ? "You are presenting." : `You are following ${presenter}.`;
     return role?.status(now_ms) ?? { together: true, text };
   }

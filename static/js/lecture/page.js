@@ -3,5 +3,5 @@ import { Attendance } from "./attendance.js";
 
 const page = document.querySelector("[data-lecture]");
 const player = page.querySelector("lab-run");
-const attendance = new Attendance(page, () => location.reload());
+const attendance = new Attendance(page, () => attendance.reload());
 if (player) customElements.whenDefined("lab-run").then(() => attendance.attach(player));

@@ -9,6 +9,7 @@ import { openChannel } from "./keys.js";
 import { describeScreen, listenToPresenter } from "./remote.js";
 
 const RETRY_MS = 3000;
+const ANSWER_MS = 30_000; // a request that hangs would hold up all later slides
 const LOOK_MS = 100;
 const announcer = /** @type {HTMLElement} */ (document.getElementById("slide-announcer"));
 const attendance = new Attendance(/** @type {HTMLElement} */ (findSlide(document)), refresh);
@@ -62,14 +63,14 @@ function turn(to) {
  * @param {RequestInit} [post]
  */
 async function load(url, post) {
-  const html = await fetch(url, post)
+  const html = await fetch(url, post ?? { signal: AbortSignal.timeout(ANSWER_MS) })
     .then((response) => (response.status < 500 ? response.text() : null))
     .catch(() => null);
   attendance.page.querySelector(".slide-failure")?.toggleAttribute("hidden", html !== null);
   if (html === null) return false;
   // Unlike innerHTML, this runs the scripts that a player needs.
   const slide = findSlide(document.createRange().createContextualFragment(html));
-  if (!slide || slide.dataset.presents !== attendance.page.dataset.presents) location.reload();
+  if (!slide || slide.dataset.presents !== attendance.page.dataset.presents) attendance.reload();
   else if (post || slide.dataset.id !== attendance.page.dataset.id) swap(slide, Boolean(post));
   return true;
 }
