@@ -36,6 +36,7 @@ class Choice:
 class Bar:
     votes: int | None  # None stands for 0 or 1, where the difference would quote a lone answer
     voters: int
+    is_shown: bool  # False if its round has only lone answers, so that no bar would say anything
 
     @property
     def percent(self) -> int:
@@ -150,8 +151,12 @@ def choose_quoted(counts: Sequence[Counter[str]], right: set[str]) -> list[str]:
 
 def count_bars(name: str, counts: Sequence[Counter[str]], right: set[str]) -> tuple[Bar, ...]:
     def count_bar(count: Counter[str]) -> Bar:
-        has_lone_answer = any(votes == 1 for one, votes in count.items() if one not in right)
-        is_quoted = count[name] > 1 or name in right or not has_lone_answer
-        return Bar(votes=count[name] if is_quoted else None, voters=count.total())
+        lone = sum(votes == 1 for one, votes in count.items() if one not in right)
+        is_quoted = count[name] > 1 or name in right or not lone
+        return Bar(
+            votes=count[name] if is_quoted else None,
+            voters=count.total(),
+            is_shown=not lone or lone < count.total(),
+        )
 
     return tuple(map(count_bar, counts))

@@ -232,3 +232,14 @@ def test_only_staff_ask_and_only_members_answer(hall, alice, person, as_user, cl
         assert refusal.status_code == 404 and "Join the class first" in refusal.text
     assert stranger.post(f"{hall.path}vote/", posted).status_code == 404
     assert hall.poll == before
+
+
+def test_votes_that_are_all_different_are_too_few_to_show(hall, alice, bob, as_user):
+    hall.advance("closed")
+    hall.ines.post(f"{hall.path}unplanned/")
+    for student, choice in ((alice, "A"), (bob, "C")):
+        vote = {"poll": hall.poll.id, "q1-choice": choice}
+        assert "Sent." in as_user(student).post(f"{hall.path}vote/", vote).text
+    shown = hall.advance("next")
+    assert "too few votes to show" in shown
+    assert "0 or 1" not in shown and "<progress" not in shown
