@@ -1,11 +1,17 @@
-"""The console: carries out etcdctl's commands with requests to etcd's JSON gateway."""
+"""The console: carries out etcdctl's commands with requests to etcd's JSON gateway.
+
+Like etcd's client, a command with several endpoints skips those that are down, and one that keeps
+running moves on when its member dies. A member that is cut off from the others still takes it.
+"""
 
 import asyncio
 import time
-from collections.abc import Awaitable
+from collections.abc import AsyncGenerator, Awaitable
 from contextlib import aclosing, suppress
+from contextvars import ContextVar
 from typing import Any
 
+from labs.engine.process import UP
 from labs.real.console import Shell, Text, split_lines
 from labs.real.errors import CommandError, Mistyped, NotAllowed, WrongNode
 from labs.real.systems.etcd import api, commands, formats, requests
@@ -22,6 +28,7 @@ HELP = (
     f"Every command also takes {commands.GLOBAL_OPTIONS}.\n"
     "A command goes to the selected member, and $ENDPOINTS stands for all three."
 )
+ENDPOINTS: ContextVar[list[str]] = ContextVar("endpoints")  # the members of the current command
 
 
 class Etcdctl(Shell):
@@ -60,8 +67,7 @@ class Etcdctl(Shell):
         first, *rest = split_lines(line)
         if command := commands.parse(first):
             formats.choose_format(command.name, command.options)
-            members = self.find_members(command).values()
-            self.node = self.node if self.node in members else next(iter(members))
+            await self.choose_member(command)
             method = getattr(self, "do_" + command.name.replace(" ", "_").replace("-", "_"))
             await method(command, *rest)
         return None
@@ -85,8 +91,55 @@ class Etcdctl(Shell):
             found[endpoint] = hosts[host]
         return found
 
+    async def choose_member(self, command: Command) -> None:
+        """The selected member comes first, if the command names it."""
+        members = sorted(self.find_members(command).values(), key=lambda id: id != self.node)
+        ENDPOINTS.set(members)
+        self.node = members[0]
+        if members[1:]:
+            await self.turn_to_any(members)
+
+    async def turn_to_any(self, members: list[str]) -> bool:
+        """Returns whether one of them accepts a connection."""
+        for id in members:
+            if self.cluster.processes[id].status == UP:
+                with suppress(OSError):
+                    _, writer = await self.cluster.connect(id, api.CLIENT_PORT)
+                    writer.close()
+                    self.node = id
+                    return True
+        return False
+
+    async def fail_over(self, failed: str) -> bool:
+        return await self.turn_to_any([id for id in ENDPOINTS.get() if id != failed])
+
     async def call(self, path: str, **request: Any) -> Answer:
+        """A request is repeated elsewhere only if nothing of it was sent."""
+        member = self.node
+        try:
+            return await api.call(self.cluster, member, path, **request)
+        except ConnectionRefusedError:
+            if not await self.fail_over(member):
+                raise
         return await api.call(self.cluster, self.node, path, **request)
+
+    async def stream(self, path: str, **request: Any) -> AsyncGenerator[Answer]:
+        """Repeats the request whenever its member dies. Raises EOFError if no other is left."""
+        first = self.node
+        while True:
+            member = self.node
+            try:
+                async with aclosing(api.stream(self.cluster, member, path, **request)) as answers:
+                    async for answer in answers:
+                        yield answer
+            except api.NoAnswer:  # after a failover, the others may still be electing a leader
+                if member == first:
+                    raise
+            except ConnectionError:
+                pass
+            await asyncio.sleep(self.system.probe_s)
+            if not await self.fail_over(member):
+                raise EOFError
 
     def print_answer(self, command: Command, answer: Answer, name: str = "") -> None:
         if lines := formats.format_answer(name or command.name, answer, command.options):
@@ -132,6 +185,7 @@ class Etcdctl(Shell):
 
     async def commit(self, txn: Transaction) -> None:
         self.check_leases([*txn.success, *txn.failure])
+        await self.choose_member(txn.command)  # each typed line is a job of its own
         call = self.call("kv/txn", **txn.encode())
         answer = await self.history.record(self.node, call, txn.success, txn.failure)
         self.print_answer(txn.command, answer)
@@ -141,8 +195,8 @@ class Etcdctl(Shell):
             "start_revision": read_number(command.options.get("rev", "0"), "revision"),
             "prev_kv": "prev-kv" in command.options,
         }
-        answers = api.stream(self.cluster, self.node, "watch", create_request=request)
-        async with aclosing(answers):
+        is_detached = False
+        async with aclosing(self.stream("watch", create_request=request)) as answers:
             async for answer in answers:
                 if answer.get("canceled"):
                     compacted = "etcdserver: mvcc: required revision has been compacted"
@@ -150,11 +204,15 @@ class Etcdctl(Shell):
                     raise CommandError(
                         f"watch was canceled ({why})\nError: watch is canceled by the server"
                     )
-                if answer.get("created"):
-                    self.detach()
-                elif "events" in answer:
+                # Another member must go on where this one stops, so that no event is lost.
+                if "events" in answer:
+                    request["start_revision"] = int(answer["events"][-1]["kv"]["mod_revision"]) + 1
                     self.print_answer(command, answer)
-        raise EOFError
+                elif answer.get("created") and not is_detached:
+                    following = int(answer["header"]["revision"]) + 1
+                    request["start_revision"] = request["start_revision"] or following
+                    is_detached = True
+                    self.detach()
 
     async def do_compaction(self, command: Command) -> None:
         revision = read_number(command.arguments[0], "revision")
@@ -237,12 +295,11 @@ class Etcdctl(Shell):
             value = api.encoded(proposal[0])
             return await self.hold(command, "election/campaign", ELECTION_TTL_S, value=value)
         self.detach()
-        answers = api.stream(self.cluster, self.node, "election/observe", name=api.encoded(name))
-        async with aclosing(answers):
+        async with aclosing(self.stream("election/observe", name=api.encoded(name))) as answers:
             async for answer in answers:
                 found = {"header": answer["header"], "kvs": [answer["kv"]]}
                 self.print_answer(command, found, "get")
-        raise EOFError
+        return None
 
     async def hold(self, command: Command, path: str, ttl_s: int, **request: Any) -> None:
         """Wait for a lock or a leadership, and keep it for as long as its lease can be renewed."""
@@ -253,9 +310,8 @@ class Etcdctl(Shell):
 
         async def acquire() -> None:
             fields = {"name": api.encoded(name), "lease": lease, **request}
-            async with aclosing(api.stream(self.cluster, self.node, path, **fields)) as answers:
-                if await anext(answers, None) is None:
-                    raise EOFError
+            async with aclosing(self.stream(path, **fields)) as answers:
+                await anext(answers)
             self.print_answer(command, await self.call("kv/range", key=api.encoded(key)), "get")
 
         async def keep_alive() -> None:

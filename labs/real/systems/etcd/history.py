@@ -49,7 +49,7 @@ class History:
         except api.NoAnswer:
             for request in sorted(requests, key=lambda one: one.kind == "range")[:1]:
                 note = f"{FUNCTIONS[request.kind]}_timed_out"
-                self.cluster.report(node, note, key=request.key)
+                self.cluster.report(node, note, key=request.subject)
             raise
         except CommandError, ConnectionRefusedError:
             outcome = "fail"
@@ -81,7 +81,7 @@ class History:
         if request.kind != "range":
             self.system.revision = max(self.system.revision, revision)
             note = "written" if request.kind == "put" else "deleted"
-            self.cluster.report(node, note, key=request.key, revision=self.system.revision)
+            self.cluster.report(node, note, key=request.subject, revision=self.system.revision)
         elif not request.fields["revision"]:
             note = "stale_read" if revision < latest else "read"
-            self.cluster.report(node, note, key=request.key, revision=revision, latest=latest)
+            self.cluster.report(node, note, key=request.subject, revision=revision, latest=latest)

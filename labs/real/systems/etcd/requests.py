@@ -34,6 +34,13 @@ class Request:
     key: str
     fields: dict[str, Any]
 
+    @property
+    def subject(self) -> str:
+        """What a sentence about the request calls its keys."""
+        if "range_end" not in self.fields:
+            return self.key
+        return f"a range of keys from {self.key}" if self.key else "all keys"
+
     def covers(self, key: str) -> bool:
         if "range_end" not in self.fields:
             return key == self.key

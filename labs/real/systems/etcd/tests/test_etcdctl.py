@@ -9,6 +9,7 @@ from labs.engine.events import NoteEvent, OperationEvent
 from labs.real.systems.etcd import commands, scripts
 from labs.real.systems.etcd.history import NOT_TAKEN
 from labs.real.systems.etcd.lab import LAB
+from labs.real.systems.etcd.system import leaders
 from tests.real.consoles import (
     expect_outputs,
     list_not_refused,
@@ -149,8 +150,42 @@ def test_the_documented_commands_work_and_reach_the_history():
     assert {("ok", "user1", "better"), ("fail", "user1", NOT_TAKEN)} <= writes
     assert ("ok", "delete", "foo2") in {(one.type, one.f, one.key) for one in ended}
     notes = [one for one in cluster.history if isinstance(one, NoteEvent)]
-    assert ("deleted", "foo1") in {(one.name, one.fields.get("key")) for one in notes}
+    assert {("deleted", "a range of keys from foo1"), ("read", "all keys")} <= {
+        (one.name, one.fields.get("key")) for one in notes
+    }
     assert "user1 = best was acknowledged" in cluster.invariants[0].violated.text
+
+
+@pytest.mark.full
+@pytest.mark.needs("bubblewrap")
+def test_a_command_with_several_endpoints_survives_the_loss_of_its_member():
+    async def script(user):
+        leader, terminal = await user.find("leader"), user.cluster.terminals["etcdctl"]
+
+        async def enter(line, client="etcdctl --endpoints=$ENDPOINTS"):
+            await user.type(leader, f"{client} {line}")
+            return terminal.latest.number
+
+        watch, holder = await enter("watch price"), await enter("lock m")
+        await user.until(lambda: list_printed(user, holder), "the lock")
+        waiter = await enter("lock m")
+        await user.type(leader, "put price 80")
+        await user.until(lambda: list_printed(user, watch), "the first event")
+        await user.do("crash", node=leader)
+        await user.until(lambda: leaders(user.cluster), "a new leader")
+        alone = f"The connection to {leader} was refused or closed."
+        assert list_printed(user, await enter("get price", client="etcdctl")) == [alone]
+        assert list_printed(user, await enter("get price")) == ["price\n80"]
+        await enter("txn")
+        for line in ("\n", "put price 75", "\n", "\n"):
+            await user.type(leader, line)
+        await user.until(lambda: list_printed(user, watch)[1:], "the second event")
+        assert list_printed(user, watch) == ["PUT\nprice\n80", "PUT\nprice\n75"]
+        await user.do("interrupt", job=holder)
+        await user.until(lambda: list_printed(user, waiter), "the handover")
+        assert list_printed(user, waiter)[0].startswith("m/")
+
+    play_script(LAB, script)
 
 
 @pytest.mark.parametrize("name", [name for name in commands.COMMANDS if name != "help"])
