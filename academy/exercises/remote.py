@@ -5,7 +5,8 @@ first. Otherwise it tests them as practice, which is also how homework is done. 
 `text` and `path`, or with `text` alone if it refuses, and is safe to repeat.
 
 If the token may read verdicts, the receipt of practice also names the address of `read_verdict` in
-`verdict`. No other answer contains a verdict, and none contains a mark or a file.
+`verdict`. The receipt of an exam has the question's number in `answers`. No other answer
+contains a verdict, and none contains a mark or a file.
 """
 
 import uuid
@@ -78,7 +79,8 @@ def hand_in(request: LoggedInRequest, slug: str) -> HttpResponse:
         f"Saved as your answer to question {item.slot} of {item.attempt.quiz}. The attempt is "
         "still open. Submit it at"
     )
-    return JsonResponse({"text": text, "path": reverse("quizzes:attempt", args=[item.attempt_id])})
+    path = reverse("quizzes:attempt", args=[item.attempt_id])
+    return JsonResponse({"text": text, "path": path, "answers": item.slot})
 
 
 def find_item(user: User, slug: str, wanted: str) -> AttemptItem | None:

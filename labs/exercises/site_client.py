@@ -2,9 +2,9 @@
 """Sends your node to an Academy site. It needs Python 3.9 or newer, and no packages.
 
     python3 exercise.py test      run the site's tests as practice, and show the verdict
-    python3 exercise.py submit    hand the node in, if your class grades this exercise
+    python3 exercise.py submit    the same, but in an exam it saves the node as your answer
 
-Exit status: 0 passed or accepted, 1 failed or refused, 2 bad input, 3 no verdict or no answer.
+Exit status: 0 passed or saved, 1 failed or refused, 2 bad input, 3 no verdict or no answer.
 """
 
 # Every starter has a copy of this file, so it must import only the standard library.
@@ -306,9 +306,14 @@ class Site:
         say(f"{receipt['text']}\n    {self.url}{receipt['path']}")
         return receipt
 
-    def await_verdict(self, path: str) -> int:
+    def await_verdict(self, receipt: Answer) -> int:
         """Print the progress and then the verdict. Returns the exit status."""
-        shown = ""
+        if "answers" in receipt:  # a question of an exam, which has no verdict yet
+            return 0
+        if "verdict" not in receipt:
+            advice = "To see it here, create a token that may read verdicts, and add --new-token."
+            raise ClientError(f"The verdict will be on that page. {advice}", NO_ANSWER)
+        path, shown = receipt["verdict"], ""
         while "outcome" not in (answer := self.check_answer(*self.send(path))):
             if answer["text"] != shown:
                 say(shown := answer["text"], aside=True)
@@ -405,13 +410,10 @@ def run_command(options: argparse.Namespace, folder: Path) -> int:
     files = collect_files(prepare_program(options.file, folder / settings["program"]))
     site = Site(choose_site(options.site, settings.get("site", "")), options.new_token)
     receipt = site.hand_in(settings["exercise"], options.to, files)
-    needs_page = options.command == "test" and "verdict" not in receipt
+    needs_page = not receipt.keys() & {"verdict", "answers"}
     if options.open or (needs_page and sys.stdout.isatty()):
         webbrowser.open(site.url + receipt["path"])
-    if needs_page:
-        advice = "To see it here, create a token that may read verdicts, and add --new-token."
-        raise ClientError(f"The verdict will be on that page. {advice}", NO_ANSWER)
-    return site.await_verdict(receipt["verdict"]) if options.command == "test" else 0
+    return site.await_verdict(receipt)
 
 
 def main(arguments: list[str], folder: Path) -> int:

@@ -32,7 +32,8 @@ from labs.sandbox.maelstrom.workloads import WORKLOADS
 ECHO = registry.find("echo")
 TOKEN = "academy_" + "t" * 32
 MODULE = b"\0asm\1\0\0\0"
-ACCEPTED = (200, {"path": "/there/", "text": "Submitted."})
+ACCEPTED = (200, {"path": "/there/", "text": "Saved.", "answers": 1})
+TESTING = (200, {"path": "/there/", "text": "The site is testing it."})
 
 
 @pytest.fixture(autouse=True)
@@ -301,9 +302,19 @@ def test_the_script_of_a_starter_needs_no_package_and_tests_in_practice(site):
     assert json.loads(Path("config/academy/tokens.json").read_text()) == {site.url: TOKEN}
 
 
+@pytest.mark.parametrize(("outcome", "status"), [("holds", 0), ("violated", 1), ("unknown", 3)])
+def test_outside_an_exam_submit_exits_like_test(site, outcome, status):
+    main(["start", "echo"])
+    receipt = (200, {"path": "/there/", "verdict": "/verdict/"})
+    site.replies = [receipt, (200, {"path": "/there/", "outcome": outcome})] * 2 + [TESTING]
+    assert site_client.main(["submit", "--site", site.url], Path("echo")) == status
+    assert main(["submit", "echo", "node.py"]) == status
+    assert site_client.main(["submit"], Path("echo")) == 3
+
+
 def test_a_token_that_cannot_read_verdicts_leads_to_the_page(site, monkeypatch, capsys):
     main(["start", "echo"])
-    opened, site.replies = [], [ACCEPTED]
+    opened, site.replies = [], [TESTING]
     monkeypatch.setattr("webbrowser.open", opened.append)
     assert site_client.main(["test", "--open", "--site", site.url], Path("echo")) == 3
     assert opened == [f"{site.url}/there/"] and "--new-token" in capsys.readouterr().err

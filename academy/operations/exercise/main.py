@@ -59,13 +59,14 @@ def build_parser() -> argparse.ArgumentParser:
 
     statuses = (
         "The token comes from ACADEMY_TOKEN, or you are asked for it once. "
-        "Exit status: 0 accepted, 1 refused, 2 bad input, 3 no answer from the site."
+        "Exit status: 0 passed or saved, 1 failed or refused, 2 bad input, 3 no verdict."
     )
     submit = add("submit", "submitting", "Send a node to a site for marks.", statuses)
     submit.add_argument("slug", help="the exercise")
     submit.add_argument("file", type=read_program, help=NODE)
     submit.add_argument("--site", metavar="URL", help="default: ACADEMY_SITE, else the last one")
     submit.add_argument("--to", default="", metavar="NAME", help="an assignment, or `practice`")
+    submit.add_argument("--new-token", action="store_true", help="ask for a token again")
     submit.add_argument(
         "--source",
         nargs="*",

@@ -15,9 +15,10 @@ def run(options: argparse.Namespace) -> int:
         files = site_client.collect_files(options.file, options.source)
         program_files.read_all(files, main=options.file.name)  # a wrong file is not even sent
         url = site_client.choose_site(options.site)
-        site = site_client.Site(url, certificates=bundle or DEFAULT_CA_BUNDLE_PATH)
-        site.hand_in(options.slug, options.to, files)
+        site = site_client.Site(
+            url, options.new_token, certificates=bundle or DEFAULT_CA_BUNDLE_PATH
+        )
+        return site.await_verdict(site.hand_in(options.slug, options.to, files))
     except site_client.ClientError as error:
         site_client.say(str(error), aside=True)
         return error.status
-    return 0
