@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from academy.operations.exercise.main import main as exercise
 from labs.exercises import site_client
+from labs.sandbox.student.limits import SOURCE_BYTES_MAX
 from tests.browser.axe import violations
 from tests.browser.exercise_page import HEAD, write
 
@@ -75,11 +76,16 @@ def test_from_an_empty_file_to_a_passed_exercise(page, live_site):
     write(page, "msg.reply(echo=msg.echo)")
     page.keyboard.press("Control+Enter")
     expect(page.locator("#standing")).to_contain_text("Passed", **JUDGED)
+    page.keyboard.insert_text(f"#{'x' * SOURCE_BYTES_MAX}")
+    expect(page.locator("[data-notice]")).not_to_be_empty()
+    page.keyboard.press("Control+z")
+    expect(page.locator("[data-notice]")).to_be_empty()
     page.keyboard.press("Escape")
     page.keyboard.press("Tab")
     expect(page.locator(".ace_editor:focus-within")).to_have_count(0)
 
     page.get_by_role("tab", name="Versions").click()
+    expect(page.locator(".versions [data-outcome]")).to_have_text(["Passed", "Failed"])
     page.get_by_role("button", name="Restore version 3").click()
     expect(page.locator(".ace_content")).to_contain_text("1 / 0", **JUDGED)
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
@@ -116,7 +122,8 @@ def test_from_ones_own_editor_to_the_player_and_back(
     assert violations(page, "a new token") == []
     large = tmp_path / "node.wasm"  # above the limit of ordinary requests
     large.write_bytes(b"\0asm\1\0\0\0" + bytes(3_000_000))
-    assert exercise(["submit", "echo", str(large), "--site", live_site]) == 0
+    assert exercise(["submit", "echo", str(large), "--site", live_site]) != 0  # it is no node
+    assert "Saved as version" in capsys.readouterr().out
     with monkeypatch.context() as patch:  # the site refuses before it has read the body
         patch.setenv("ACADEMY_TOKEN", "academy_" + "x" * 32)
         assert exercise(["submit", "echo", str(large), "--site", live_site]) == 1

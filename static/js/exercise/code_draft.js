@@ -20,6 +20,7 @@ export class CodeDraft extends Autosave {
     this.status = form.querySelector("[data-saved]");
     this.notice = form.querySelector("[data-notice]");
     this.saved = form.elements.source.defaultValue;
+    this.unsaved = null; // the code of the failed save that the notice is about
     this.offer();
     source.onChange(() => this.changed());
     if (this.dirty) this.changed(); // typed before this script came
@@ -75,12 +76,13 @@ export class CodeDraft extends Autosave {
     if (!answer) this.retryLater();
     if (!answer?.base) {
       setText(this.status, "Not saved");
-      this.failed = true;
+      this.unsaved = source;
       setText(this.notice, answer ? (answer.text ?? REFUSED) : `${describeOutage()}. ${KEPT}`);
+      if (source !== this.source.value) this.settle(); // undone while it was on its way
       return null;
     }
-    if (answer.text || more || this.failed) setText(this.notice, answer.text ?? "");
-    this.failed = false;
+    if (answer.text || more || this.unsaved !== null) setText(this.notice, answer.text ?? "");
+    this.unsaved = null;
     this.saved = source;
     this.settle(more && `Saved as version ${answer.number}`);
     elements.base.value = answer.base;
@@ -91,7 +93,11 @@ export class CodeDraft extends Autosave {
 
   settle(words) {
     this.copy.forget(this.saved);
-    if (!this.dirty) setText(this.status, words ?? "All saved");
+    if (this.dirty) return;
+    setText(this.status, words ?? "All saved");
+    if (this.unsaved === null || this.unsaved === this.saved) return;
+    this.unsaved = null;
+    setText(this.notice, "");
   }
 
   offer() {
