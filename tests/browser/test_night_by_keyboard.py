@@ -57,6 +57,9 @@ def test_the_first_night_needs_neither_eyes_nor_a_mouse(live_site, new_context, 
     follow("link", "Write the post-mortem")
     for answer in (f"A new version of {service}", "kept calling a machine", "on another machine"):
         page.get_by_role("radio", name=answer).press("Space")
+    follow("link", "go back to the evidence")
+    follow("link", "Write the post-mortem")
+    expect(page.get_by_role("radio", checked=True)).to_have_count(3)
     follow("button", "Submit and replay")
     expect(page.get_by_role("heading", name="Debrief")).to_be_visible(timeout=JUDGED_MS)
     assert hear(r"Restoring the service 100 % ?Diagnosis (\d+) %") == "100"
