@@ -5,7 +5,8 @@
 //   recovered  they were, and now they are served again.
 //
 // A check that is not about safety only says that something went wrong once, so it is reported in
-// the past tense, and the present is judged from the clients' requests.
+// the past tense, and the present is judged from the clients' requests. The workbench then says
+// both, because somebody who opens a shared run has not watched the recovery.
 
 import { outcomesAt } from "../series.js";
 import { failureOf, seconds } from "../text/descriptions.js";
@@ -73,14 +74,13 @@ export class Verdict {
         text: trouble ? `Failing now: ${trouble}` : `Failing now. ${alarm}`,
       };
     }
+    const hasSlo = objective && objective.failures_percent < 100;
+    const seen = broken.length && `Seen${when(broken[0].t_us) || " earlier"}: ${broken[0].words}`;
+    if (seen && served && !this.brief)
+      return { kind: "earlier", text: `${hasSlo ? "On target" : "Serving"} now. ${seen}` };
     if (this.failed_us !== null && (served || !Object.keys(state.operations).length))
       return { kind: "recovered", text: `Recovered${when(this.failed_us)}` };
-    if (broken.length && !(this.brief && objective))
-      return {
-        kind: "earlier",
-        text: `Seen${when(broken[0].t_us) || " earlier"}: ${broken[0].words}`,
-      };
-    const hasSlo = objective && objective.failures_percent < 100;
+    if (seen && !(this.brief && objective)) return { kind: "earlier", text: seen };
     if (!hasSlo || !served)
       return { kind: "ok", text: this.brief ? "" : "No guarantee violated so far" };
     // Figures appear long before the course teaches SLOs. The workbench has no room for the target.
