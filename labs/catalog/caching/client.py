@@ -133,13 +133,13 @@ class CacheClient(OpenLoopClient):
         else:
             ctx.send(DATABASE, Write(id, key, 0))
 
-    def to_cache(self, body: Get | Set | Write | Invalidate, ctx: Context) -> None:
+    def to_cache(self, body: Get | Set | Write | Invalidate | Refused, ctx: Context) -> None:
         server = self.find_owner(body.key)
         ctx.send(server, body)
         if self.writes == BACK or len(self.config.servers) == 1:
             return
         self.ping_silent_nodes(ctx)
-        if not isinstance(body, Set):  # which has no reply
+        if not isinstance(body, (Set, Refused)):  # which have no reply
             self.memory.silent_since_us.setdefault(server, ctx.monotonic_us)
 
     def find_owner(self, key: str) -> str:
@@ -192,8 +192,14 @@ class CacheClient(OpenLoopClient):
             else:
                 ctx.send(DATABASE, Write(body.trace, body.key, 0))
         elif isinstance(body, Refused):
-            self.memory.refusals += 1
-            self.finish(body.trace, "fail", None, ctx)
+            self.on_refused(src, body, ctx)
+
+    def on_refused(self, src: str, body: Refused, ctx: Context) -> None:
+        operation = self.memory.waiting.get(body.trace)  # None for a refresh
+        if src == DATABASE and (operation is None or operation.f == "read"):
+            self.to_cache(body, ctx)  # which gives the lease back
+        self.memory.refusals += 1
+        self.finish(body.trace, "fail", None, ctx)
 
     def on_get_reply(self, body: GetReply, ctx: Context) -> None:
         if body.token:

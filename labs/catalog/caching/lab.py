@@ -106,7 +106,7 @@ def setup(p: Mapping[str, Any]) -> Setup:
 
 LAB = Lab(
     title="Caching",
-    version=7,
+    version=8,
     summary="Clients, a tier of cache nodes and a database that gets slow under load: what a "
     "cache saves, and what it can get wrong.",
     lessons=("8.1", "8.9"),

@@ -2,7 +2,8 @@
 
 A miss hands out a token. While it is out, others who miss the same key wait for what its holder
 brings (single flight): one query instead of a stampede. A write or an invalidation voids the token,
-so what was read before it is not stored after it.
+so what was read before it is not stored after it. A holder whom the database refuses gives the
+token back, or the others would wait for nobody until it expires.
 
 Source: Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1. There, who has to
 wait is sent away and asks again; here the cache keeps the question and answers it as soon as it
@@ -21,6 +22,7 @@ class Leases(msgspec.Struct, array_like=True):
 
     last: int = 0
     held: dict[str, tuple[int, int]] = {}  # key -> token, when it was given
+    sharers: dict[str, int] = {}  # key -> its token's further holders, without single flight
 
     def begin(self, number: int, now_us: int) -> None:
         """Node `number` starts at this moment: its tokens begin above all it can have given
@@ -37,11 +39,25 @@ class Leases(msgspec.Struct, array_like=True):
             return 0
         self.last += STEP
         self.held[key] = (self.last, now_us)
+        self.sharers.pop(key, None)
         return self.last
+
+    def share(self, key: str) -> int:
+        """The token that is out, for one more holder."""
+        self.sharers[key] = self.sharers.get(key, 0) + 1
+        return self.current(key)
+
+    def give_back(self, key: str) -> bool:
+        """Returns whether this was the token's last holder."""
+        if not self.sharers.get(key):
+            return True
+        self.sharers[key] -= 1
+        return False
 
     def expire(self, now_us: int, lease_us: int) -> None:
         """Forget the tokens that count as lost."""
         self.held = {key: held for key, held in self.held.items() if now_us - held[1] < lease_us}
+        self.sharers = {key: count for key, count in self.sharers.items() if key in self.held}
 
     def current(self, key: str) -> int:
         """The token that is out for a key; 0 where none is."""

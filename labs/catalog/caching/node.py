@@ -77,7 +77,8 @@ class CacheNode(Writing):
         elif isinstance(body, WriteReply):
             self.on_write_reply(body, ctx)
         elif isinstance(body, Refused):
-            self.on_refused(body, ctx)
+            if src == DATABASE or self.memory.leases.give_back(body.key):
+                self.on_refused(body, ctx)
         elif isinstance(body, Ping):
             ctx.send(src, Pong())
 
@@ -140,7 +141,7 @@ class CacheNode(Writing):
         memory, key = self.memory, body.key
         token = memory.leases.grant(key, now_us, self.config.lease_us)
         if not token and not self.settings.single_flight:
-            token = memory.leases.current(key)  # whoever misses fetches
+            token = memory.leases.share(key)  # whoever misses fetches
         if token and self.config.reads != THROUGH:
             ctx.send(src, GetReply(body.trace, key, MISS, 0, token))
             return

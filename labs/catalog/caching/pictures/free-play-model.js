@@ -10,6 +10,7 @@ import { describeWaiting, listQueries } from "./free-play-queue-model.js";
 const TTL_STOPS_MS = [1000, 2000, 5000, 10_000, 30_000, 60_000];
 const CAPACITY_STOPS_KB = [2, 4, 6, 12];
 const LONG_WAIT_US = 500_000;
+const HANG_US = 2_000_000;
 const WINDOW_US = 2_000_000;
 const STEP_US = 250_000; // so that a number stands long enough to be read
 
@@ -190,7 +191,7 @@ export function findUnluckiest(view) {
 }
 
 /** @param {View} view */
-export function readDatabase({ state, settings }) {
+export function readDatabase({ state, settings, t_us }) {
   const { status, state: database } = state.nodes.db;
   const { queue } = database;
   const counters = Object.values(state.nodes).filter((node) => "refusals" in node.state);
@@ -202,6 +203,11 @@ export function readDatabase({ state, settings }) {
   const wait_ms = (queue * settings.database_ms) / settings.workers;
   const isFailing = wait_ms >= settings.overload_ms || queue >= settings.queue_max;
   const condition = isFailing ? "overloaded" : queue > settings.workers ? "busy" : "keeping up";
+  // A query that was lost with a node or a link keeps its lease, and so blocks its product.
+  const hangs = Object.values(state.operations).some(
+    (one) => one.f === "read" && t_us - one.t_us > HANG_US,
+  );
+  if (hangs && !queue) return { refused, isFailing, summary: "No queue, but reads hang" };
   return { refused, isFailing, summary: `The database is ${condition}` };
 }
 

@@ -28,3 +28,11 @@ def test_with_single_flight_an_empty_cache_refuses_nobody(seed):
     flush = at(FLUSH_S, "flush")
     assert read_database((flush,), 5, seed)["refused"] > 10
     assert read_database((SINGLE_FLIGHT.at(1, True), flush), 5, seed)["refused"] == 0
+
+
+@pytest.mark.parametrize("switch_s", [2.5, 3, 3.5])
+@pytest.mark.parametrize("seed", range(3))
+def test_nobody_waits_for_a_query_that_the_database_has_refused(seed, switch_s):
+    script = (at(FLUSH_S, "flush"), SINGLE_FLIGHT.at(switch_s, True), at(switch_s + 0.05, "flush"))
+    processes = play(LAB, 10_000_000, script, SCENARIO.parameters, seed).simulation.processes
+    assert [processes[id].node.snapshot()["parked"] for id in ("n1", "n2")] == [0, 0]
