@@ -6,7 +6,7 @@ import { TabStorage } from "../player/page/tab_storage.js";
 /** @typedef {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} Field */
 
 const FIELDS = ":is(input, textarea, select)[name]:not([type=hidden], [type=password], [type=file])";
-const RESTORED = "What you entered before you followed the link is back. It is not submitted yet.";
+const RESTORED = "Your entries are restored. They are not submitted yet.";
 
 /** @param {HTMLFormElement} form */
 const findStorage = (form) =>

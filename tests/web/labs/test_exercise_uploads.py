@@ -187,6 +187,7 @@ def test_a_token_only_submits_and_only_for_its_owner(exam, as_user, alice, bob):
     assert "Saved as version 1" in submit(holder(bob))
     assert as_user(alice).post(path, form_of(PYTHON)).status_code == 401
     assert Attempt.objects.get(user=alice).items.get().draft == {"source": "# mine"}
+    assert hers.post(path, form_of(PYTHON)).json()["answers"] == 1
 
 
 def send_practice(client, files=PYTHON):
@@ -200,7 +201,7 @@ def test_a_token_reads_only_its_owners_practice_and_only_by_choice(exam, as_user
     assert [token.reads_practice for token in Token.objects.all()] == [False, True]
     plain, reader = holder(alice), holder(alice, reads_practice=True)
     replaced = send_practice(reader)["verdict"]
-    assert "verdict" not in send_practice(plain)
+    assert send_practice(plain).keys() == {"text", "path"}
     files = {"echo.py": b"import parts.node", "parts/node.py": WRONG.encode()}
     address = send_practice(reader, files)["verdict"]
     assert "cancelled" in reader.get(replaced).json()["text"]
