@@ -1,7 +1,7 @@
 """The map of a night, and what a component's owners would have documented about it.
 
-The map shows traffic and the machines that are up. Only the users are coloured, because the alert
-measures them, and finding the component behind it is the student's task.
+The map shows traffic and the machines that are up. Only the users show their state, because the
+alert measures them, and finding the component behind it is the student's task.
 
 It has three columns, so that it fits a phone. Components that do not fit into their row get one of
 their own, in the gaps between the columns, where wires can pass the row above.
@@ -12,6 +12,7 @@ from itertools import combinations, cycle
 from statistics import fmean
 from typing import Any
 
+from academy.studio.diagrams import describe_look
 from labs.catalog.studio.design import Component, Design
 from labs.engine.faults import words
 from labs.studio.incidents.actions import list_machines
@@ -37,6 +38,7 @@ def draw_map(plan: Plan, design: Design, metrics: dict[str, Any]) -> dict[str, A
                 "y": y,
                 "rate": f"{now[id]['requests']}/s" if id in called else "",
                 "connections": _describe_connections(design, id, now[id]["requests"]),
+                **describe_look(boxes[id]),
                 **_describe_state(plan, design, boxes[id], now[id]),
             }
             for id, (x, y) in places.items()
@@ -87,20 +89,16 @@ def _list_rows(design: Design) -> Iterator[tuple[list[str], tuple[int, ...]]]:
 def _draw_wire(source: Place, target: Place, places: dict[str, Place]) -> str:
     """An SVG path, from the bottom of the caller. It passes other rows in a lane without boxes."""
     (x1, y1), (x2, y2) = source, target
-    start, bend = f"M{x1} {y1 + HALF_HEIGHT}", ROW_HEIGHT // 2
-    top, end = y2 - HALF_HEIGHT, f"{x2} {y2 - bend} {x2} {y2 - HALF_HEIGHT}"
+    aside = x1 // 15 - 12  # each caller turns at its own height
+    start, top = f"M{x1} {y1 + HALF_HEIGHT} V{y1 + ROW_HEIGHT // 2 - 5 + aside}", y2 - HALF_HEIGHT
     if y2 - y1 == ROW_HEIGHT:
-        return f"{start} C{x1} {y1 + bend} {end}"
-    first, last = y1 + ROW_HEIGHT - HALF_HEIGHT, top - ROW_HEIGHT + 2 * HALF_HEIGHT
+        return f"{start} H{x2} V{top}"
     passed = [x for x, y in places.values() if y1 < y < y2 or y2 <= y <= y1]
     free = (
         x for x in (*COLUMNS, *GAPS, *EDGES) if all(abs(x - one) > HALF_WIDTH for one in passed)
     )
     lane = min(free, key=lambda x: abs(x - x1) + 2 * abs(x - x2))
-    if y2 <= y1:
-        return f"{start} V{y1 + bend} H{lane} V{y2 - bend} H{x2} V{top}"
-    into_lane = f"C{x1} {y1 + bend} {lane} {y1 + bend} {lane} {first}"
-    return f"{start} {into_lane} V{last} C{lane} {y2 - bend} {end}"
+    return f"{start} H{lane} V{top - 16} H{x2} V{top}"
 
 
 def _describe_state(

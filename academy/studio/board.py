@@ -14,7 +14,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from academy.accounts.guests import ensure_user
 from academy.quizzes.attempts.refusals import AttemptOver, Conflict
-from academy.studio import drafts, workspaces
+from academy.studio import drafts, watching, workspaces
 from academy.studio.briefs import drop_secrets
 from academy.studio.workspaces import Workspace, in_workspace
 from labs import runs
@@ -57,11 +57,6 @@ def sketch(name: str, drawing: dict[str, Any], brief: Brief) -> dict[str, Any]:
         "palette": palette(brief),
         "prices": list_prices(read_design(drawing), brief),
         "budget_dollars": brief.budget_dollars,
-        "scenarios": [
-            {"name": one.name, "title": one.title or one.name, "seconds": one.seconds}
-            | ({"recovery_s": one.recovery_s} if one.recovery_s else {})
-            for one in (ORDINARY_DAY, *brief.public().days)
-        ],
         "read_only": True,
         "urls": {},
     }
@@ -79,7 +74,7 @@ def data(workspace: Workspace) -> dict[str, Any]:
         "revision": workspace.revision,
         "read_only": not workspace.can_change,
         "urls": urls,
-        "zero_dollars": find_zero_dollars(workspace.task.brief),
+        "zero_dollars": find_zero_dollars(workspace.task.brief) if workspace.is_marked else None,
     }
 
 
@@ -152,10 +147,11 @@ def save(request: HttpRequest, workspace: Workspace) -> JsonResponse:
 @json_view
 def run(request: HttpRequest, workspace: Workspace) -> JsonResponse:
     """{design, seed}: a run of the asker's own, with the HTML of its player. With {scenario, turn}
-    it begins with that open scenario, as the judge's run does.
+    it begins with that scenario, as the judge's run does.
     """
     design, asked = sent(request)
-    brief, user = drop_secrets(workspace.task.brief), ensure_user(request)
+    brief = drop_secrets(watching.find_brief(workspace, asked.get("scenario")))
+    user = ensure_user(request)
     rehearsal = read_rehearsal(asked, design, brief)
     with transaction.atomic():
         made = runs.create(
@@ -181,6 +177,9 @@ def run(request: HttpRequest, workspace: Workspace) -> JsonResponse:
         "url": reverse("labs:run", args=[made.pk]),
         "html": player_html(request, made),
     }
+    if rehearsal:
+        scenario = (ORDINARY_DAY, *brief.public().days)[rehearsal["day"]]
+        answer |= {"title": scenario.title or scenario.name, "seconds": scenario.seconds}
     return JsonResponse(answer, status=201)
 
 

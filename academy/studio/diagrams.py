@@ -13,7 +13,7 @@ from labs.catalog.studio.design import Component, Design
 
 BOX_HEIGHT = 48  # as the template draws it
 COLUMN_WIDTH, ROW_HEIGHT = 168, 80
-LABEL_MAX = 18
+LABEL_MAX = 26
 SIZES = {"machines": "machine", "shards": "shard", "replicas": "replica"}
 
 
@@ -26,7 +26,7 @@ def lay_out(design: Design) -> dict[str, Any]:
             "y": depth * ROW_HEIGHT + ROW_HEIGHT // 2,
             "label": Truncator(component.name or component.type.title).chars(LABEL_MAX),
             "detail": describe_component(component),
-            "group": component.type.group.lower(),
+            **describe_look(component),
         }
         for depth, row in enumerate(rows)
         for column, component in enumerate(row)
@@ -48,12 +48,18 @@ def list_rows(design: Design) -> Iterator[list[Component]]:
         reached = {wire.target for wire in design.wires if wire.source in placed}
 
 
+def describe_look(component: Component) -> dict[str, str]:
+    return {"group": component.type.group.lower(), "icon": component.type.icon}
+
+
 def describe_component(component: Component) -> str:
     counts = {
         SIZES[setting.name]: component[setting.name]
         for setting in component.type.settings
         if setting.name in SIZES
     }
+    if counts.get("replica"):  # the setting counts the followers, and the leader is a replica too
+        counts["replica"] += 1
     if component.type.placed == "zones" and len(component.zones) > 1:
         counts["zone"] = len(component.zones)
     sizes = [f"{count} {noun}{'s' * (count > 1)}" for noun, count in counts.items() if count]
@@ -62,15 +68,10 @@ def describe_component(component: Component) -> str:
 
 
 def draw_wire(source: dict[str, Any], target: dict[str, Any]) -> dict[str, str]:
-    """A curve between the facing edges of two boxes, or below two boxes of one row."""
+    """At right angles between the facing edges of two boxes, or below two boxes of one row."""
     leaves = 1 if target["y"] >= source["y"] else -1
     enters = -1 if target["y"] > source["y"] else 1
-    points = (
-        (source["x"], source["y"] + leaves * BOX_HEIGHT // 2),
-        (source["x"], source["y"] + leaves * ROW_HEIGHT // 2),
-        (target["x"], target["y"] + enters * (ROW_HEIGHT // 2 + 4)),
-        (target["x"], target["y"] + enters * BOX_HEIGHT // 2),
-    )
-    start, *curve = (f"{x} {y}" for x, y in points)
+    start, end = source["y"] + leaves * BOX_HEIGHT // 2, target["y"] + enters * BOX_HEIGHT // 2
+    lane = start + leaves * (6 + source["x"] // COLUMN_WIDTH % 4 * 4)  # one for each caller
     text = f"{source['label']} calls {target['label']}."
-    return {"path": f"M{start} C{' '.join(curve)}", "text": text}
+    return {"path": f"M{source['x']} {start} V{lane} H{target['x']} V{end}", "text": text}

@@ -80,7 +80,7 @@ def ask_for_advice(workspace: Workspace, *, is_confirmed: bool = False) -> None:
     requests.lock_user(require_user(workspace.user).pk)
     found = newest(workspace)
     if not (found and found.verdict.get("days") and is_current(found, workspace)):
-        raise Refused("Ask the judge for a verdict on this drawing first.")
+        raise Refused("Test this drawing first.")
     if workspace.why_private:
         raise Refused("The judge suggests no remedy in an exam.")
     is_remedy = found.verdict.get("mark_percent") != 100

@@ -20,6 +20,7 @@ from academy.studio.chapters import pages as chapter_pages
 from academy.studio.clients import pages as client_pages
 from academy.studio.models import Commission, Design, Judgement
 from academy.studio.workspaces import Workspace, in_workspace
+from labs.catalog.studio.free_play import FREE_PLAY
 from labs.pages.cards import Card
 from labs.users import AnyUser
 
@@ -134,10 +135,14 @@ def design(request: HttpRequest, workspace: Workspace) -> HttpResponse:
         page["shared_verdict"] = shared and shared.drawing == workspace.drawing and shared.verdict
     if chapter_pages.has_chapter_page(request, workspace):
         return chapter_pages.show_design(request, workspace, page)
-    is_calm = found.brief and workspace.is_own and chapter_pages.WORKBENCH not in request.GET
-    if is_calm and (commission := Commission.objects.filter(design=found).first()):
+    shown = board.data(workspace)
+    if chapter_pages.WORKBENCH in request.GET or workspace.task.brief.slug == FREE_PLAY.slug:
+        return render(request, "studio/design.html", page | {"board": shown})
+    page["board"] = board.calm(shown)
+    is_own_brief = found.brief and workspace.is_own
+    if is_own_brief and (commission := Commission.objects.filter(design=found).first()):
         return client_pages.show_commission(request, workspace, commission, page)
-    return render(request, "studio/design.html", page | {"board": board.data(workspace)})
+    return render(request, "studio/design.html", page)
 
 
 def sharing_context(request: HttpRequest, workspace: Workspace) -> dict[str, Any]:
@@ -156,6 +161,7 @@ def judgement_context(workspace: Workspace) -> dict[str, Any]:
         "workspace": workspace,
         "judgement": found,
         "by_earlier_rules": is_earlier,
+        "unmarked": not workspace.is_marked,
     }
 
 

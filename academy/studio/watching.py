@@ -76,6 +76,29 @@ def of_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
     return watch(request, row.final.answer, brief, row.grade.facts["verdict"], "answer", back)
 
 
+def find_brief(workspace: Workspace, name: object) -> Brief:
+    """The brief with which a board plays this scenario. A hidden one opens to a student whose
+    design has missed it.
+    """
+    brief = workspace.task.brief
+    is_hidden = any(day.hidden and day.name == name for day in brief.days)
+    found = judgements.newest(workspace) if is_hidden and workspace.is_own else None
+    if found and find_missed(found.verdict or found.progress, name):
+        return open_only(read(found.brief, Brief), name)
+    return brief
+
+
+def find_missed(verdict: dict[str, Any], name: object) -> dict[str, Any] | None:
+    missed = (day for day in verdict.get("days", []) if day.get("cause"))
+    return next((day for day in missed if day["name"] == name), None)
+
+
+def open_only(brief: Brief, name: object) -> Brief:
+    """Without its chapter, which needs its own scenario."""
+    opened = tuple(replace(day, hidden=False) for day in brief.days if day.name == name)
+    return replace(brief, days=opened, chapter=UNSET)
+
+
 def watch(
     request: HttpRequest,
     drawing: dict[str, Any],
@@ -85,12 +108,9 @@ def watch(
     back: str,
 ) -> HttpResponse:
     """Leads to the run of the `day` that the form names."""
-    missed = {day["name"]: day for day in verdict.get("days", []) if day.get("cause")}
-    if (result := missed.get(request.POST.get("day", ""))) is None:
+    if (result := find_missed(verdict, request.POST.get("day", ""))) is None:
         raise Http404(NO_SUCH_DAY)
-    opened = tuple(replace(day, hidden=False) for day in brief.days if day.name == result["name"])
-    # A chapter has hints, and needs its own scenario.
-    shown = briefs.drop_secrets(replace(brief, days=opened, chapter=UNSET))
+    shown = briefs.drop_secrets(open_only(brief, result["name"]))
     settings = parameters(as_judged(read_design(drawing)), shown)
     try:
         run = run_of(require_user(request.user), settings, result, place)

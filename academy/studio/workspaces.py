@@ -73,6 +73,11 @@ class Workspace:
         item = self.design.item
         return item.attempt.quiz.name if item else name_quiz(Line("brief", self.design.slug))
 
+    @cached_property
+    def is_marked(self) -> bool:
+        """Whether a mark means anything to its user: in an attempt, or as open homework."""
+        return bool(self.design.item or visibility.list_open_homework(self.user, self.quiz_name))
+
     def grant_help(self, *, is_confirmed: bool) -> bool:
         slug = self.design.slug
         return help.grant_help(self.user, self.quiz_name, slug, is_confirmed=is_confirmed)

@@ -1,5 +1,5 @@
 // The board: tools, palette, drawing, sheet and footer around one editor. See docs/internals/board.md.
-import { declareNodeNames, el, setText } from "../player/dom.js";
+import { declareNodeNames, el, setAttribute, setText } from "../player/dom.js";
 import { commandButton, updateButtons } from "./buttons.js";
 import { CalmViewport } from "./calm_viewport.js";
 import { Dock } from "./dock.js";
@@ -86,28 +86,19 @@ export class Board {
     );
   }
 
-  /** The head stays at the top of the window and the foot at its bottom, however tall the drawing. */
+  /** The sheet and the bill stand apart from the table, so that the desk can put them in its column. */
   buildCalm() {
-    this.bar.prepend(this.dock.element);
-    this.head = el("div", { class: "board-head" }, this.stage.element, this.bar);
-    const { sheet, problemList, bill } = this;
-    this.foot = el(
+    this.corner = this.bar.firstChild;
+    this.head = el("div", { class: "board-head" }, this.dock.element, this.stage.element);
+    const table = el(
       "div",
-      { class: "board-foot" },
-      this.note,
-      sheet.element,
-      problemList.element,
-      this.measurements?.element,
-      bill.element,
-    );
-    this.element.append(
+      { class: "board-table" },
       this.head,
       el("div", { class: "board-main" }, this.viewport.element),
-      this.foot,
-      this.outline.element,
-      this.voice,
-      this.help,
+      this.problemList.element,
+      el("div", { class: "board-foot" }, this.note, this.corner, this.outline.element),
     );
+    this.element.append(table, this.sheet.element, this.bill.element, this.voice, this.help);
     if (!this.isStill) return;
     const { element, world } = this.viewport;
     Object.assign(element, { role: "img", ariaLabel: `${this.page.name}. A list follows.` });
@@ -128,7 +119,6 @@ export class Board {
     this.isDraft = !difference(editor.design, editor.draft);
     const isJudged = this.judged && !difference(this.judged.design, editor.design);
     this.verdict = isJudged ? this.judged.verdict : null;
-    this.stage?.showResult();
     this.measurements?.update();
     declareNodeNames(this.element, editor.design.boxes.map(nameOf));
     this.draw();
@@ -138,7 +128,9 @@ export class Board {
     this.problemList.update(this.isDraft ? this.problems : []);
     this.note.classList.toggle("refusal", Boolean(this.refusal));
     this.note.classList.toggle("wiring", Boolean(editor.source));
-    setText(this.note, this.refusal || this.hint());
+    const result = !this.refusal && !editor.source && this.stage?.result;
+    setAttribute(this.note, "data-result", result?.state ?? null);
+    setText(this.note, this.refusal || result?.words || this.hint());
     updateButtons(this);
     if (focused && (!focused.isConnected || focused.closest("[hidden]"))) this.viewport.focus();
   }
@@ -182,10 +174,12 @@ export class Board {
 
   explainEditing() {
     const { single, selection, design, palette } = this.editor;
+    const { caption } = this.measurements ?? {};
     if (!selection.length)
-      return "Select a component or a wire to change it, or add a part from the top.";
+      return caption || "Select a component or a wire to change it, or add a part from the top.";
     const isWired = design.wires.some(({ target }) => target === single?.id);
-    if (!palette.wires_by_hand || !single?.part || single.part === "people" || isWired) return "";
+    if (!palette.wires_by_hand || !single?.part || single.part === "people" || isWired)
+      return caption ?? "";
     return `Nothing calls ${nameOf(single)} yet. Select its caller, press Connect, and choose it.`;
   }
 
@@ -244,13 +238,6 @@ export class Board {
   reveal(items) {
     const ids = items.flatMap(({ id, source, target }) => [id, source, target]);
     const boxes = this.viewport.design.boxes.filter(({ id }) => ids.includes(id));
-    if (this.page.calm) {
-      this.element.style.setProperty(
-        "--head",
-        `${this.head.offsetHeight || this.bar.offsetHeight}px`,
-      );
-      this.element.style.setProperty("--foot", `${this.foot.offsetHeight}px`);
-    }
     this.viewport.reveal(boxes, this.sheet.covered_px);
   }
 

@@ -1,24 +1,40 @@
 // @ts-check
-// The viewport of a calm board. It has no camera to move: the board lays the drawing out for its
-// width, and is as tall as the drawing. The SVG scales by itself, so it also fits a printed page.
+// The viewport of a calm board. It has no camera to move, because the board lays the drawing out
+// itself. On the desk, the drawing fits the frame that the page gives it. Anywhere else it is as tall
+// as its width demands, and fits the window while a scenario plays.
 import { setAttribute } from "../player/dom.js";
-import { around, grown, rectOf } from "./geometry.js";
+import { around, clamp, grown, rectOf } from "./geometry.js";
 import { arrangeInRows, countColumns, NARROW_PITCH } from "./rows.js";
 import { Viewport } from "./viewport.js";
 
-const MARGIN = 26;
+const MARGIN = 24;
 const ZOOM_MAX = 1.3;
-const PLAYING_ZOOM_MIN = 0.6;
-const STAGE_PX = 170; // above the drawing while a scenario plays
+const ZOOM_MIN = 0.42; // a frame that is too low for it scrolls
+const FAR_ZOOM = 0.5; // below it, a box shows only its name and its interior
+const AROUND_PX = 170; // of the window's height, for the bars above and below the drawing
+const COLUMNS = [3, 4, 5, 6];
+const GAIN_MIN = 1.06; // in size, for which a drawing leaves its usual number of columns
 
 /** @param {{boxes: any[], witnesses: any[]}} arranged */
 function measureDrawing({ boxes, witnesses }) {
   return grown(around([...boxes, ...witnesses].map(rectOf)), MARGIN);
 }
 
-/** The zoom at which a drawing fits below the stage. @param {any} arranged */
-function findFittingZoom(arranged) {
-  return (innerHeight - STAGE_PX) / measureDrawing(arranged).h;
+/**
+ * The layout in which a design is largest within this room.
+ * @param {any} palette @param {any} design @param {{w: number, h: number}} room
+ */
+export function arrangeWithin(palette, design, room) {
+  const usual = countColumns(room.w);
+  const findZoom = (/** @type {any} */ arranged) => {
+    const { w, h } = measureDrawing(arranged);
+    return Math.min(1, room.w / w, room.h / h);
+  };
+  const first = arrangeInRows(palette, design, usual);
+  if (room.h === Infinity) return first;
+  return COLUMNS.map((columns) =>
+    arrangeInRows(palette, design, columns, usual > 2 ? undefined : NARROW_PITCH),
+  ).reduce((a, b) => (findZoom(b) > GAIN_MIN * findZoom(a) ? b : a), first);
 }
 
 export class CalmViewport extends Viewport {
@@ -26,12 +42,12 @@ export class CalmViewport extends Viewport {
   constructor(editor, onMove) {
     super(editor, onMove);
     this.editor = editor;
-    /** @type {{from: any, columns: number, isPlaying: boolean, isSqueezed: boolean, design: any} | null} */
+    /** @type {{from: any, w: number, h: number, design: any} | null} */
     this.arranged = null;
     this.isPlaying = false;
     this.scene.axis = "y";
     this.scene.isCalm = true;
-    // the height follows from the width, so only the width is observed
+    // The ruler is as high as the frame, or one pixel if there is none.
     this.grid.className = "board-ruler";
     this.observer.disconnect();
     this.observer.observe(this.grid);
@@ -45,40 +61,38 @@ export class CalmViewport extends Viewport {
     return false;
   }
 
+  get isFramed() {
+    return this.view.h > 1;
+  }
+
+  /** It follows the window and not the frame, so the boxes keep their places when a sheet opens. */
+  get roomHeight() {
+    return this.isFramed || this.isPlaying ? innerHeight - AROUND_PX : Infinity;
+  }
+
   get design() {
     const { design: from, palette } = this.editor;
-    const [columns, { arranged, isPlaying }] = [countColumns(this.view.w), this];
-    if (
-      arranged?.from === from &&
-      arranged?.columns === columns &&
-      arranged.isPlaying === isPlaying
-    )
+    const [w, h, { arranged }] = [this.view.w, this.roomHeight, this];
+    if (arranged && arranged.from === from && arranged.w === w && arranged.h === h)
       return arranged.design;
-    const usual = arrangeInRows(palette, from, columns);
-    const isSqueezed = isPlaying && columns === 2 && findFittingZoom(usual) < PLAYING_ZOOM_MIN;
-    const design = isSqueezed ? arrangeInRows(palette, from, 3, NARROW_PITCH) : usual;
-    this.arranged = { from, columns, isPlaying, isSqueezed, design };
+    const design = arrangeWithin(palette, from, { w, h });
+    this.arranged = { from, w, h, design };
     this.fit();
     return design;
   }
 
-  /**
-   * While a scenario plays, the whole drawing fits the screen, so that no failure is out of sight.
-   * On a phone, a tall one gets a third column and shows fewer details. Any other that would be too
-   * small to read keeps its size.
-   */
   fit() {
     const { x, y, w, h } = measureDrawing(this.design);
-    const fitting = findFittingZoom(this.design);
-    const most =
-      this.isPlaying && fitting >= PLAYING_ZOOM_MIN ? Math.min(ZOOM_MAX, fitting) : ZOOM_MAX;
-    const zoom = Math.min(most, this.view.w / w);
-    this.camera = { x: (this.view.w - w * zoom) / 2 - x * zoom, y: -y * zoom, zoom };
+    const { view, isFramed } = this;
+    const most = clamp((isFramed ? view.h - 1 : this.roomHeight) / h, ZOOM_MIN, ZOOM_MAX);
+    const zoom = Math.min(most, view.w / w);
+    const top = isFramed ? Math.max(0, (view.h - h * zoom) / 2) : 0;
+    this.camera = { x: (view.w - w * zoom) / 2 - x * zoom, y: top - y * zoom, zoom };
     setAttribute(this.scene.element, "viewBox", `${x} ${y} ${w} ${h}`);
-    this.scene.element.style.maxWidth = `${w * most}px`;
+    Object.assign(this.scene.element.style, { maxWidth: `${w * most}px`, marginTop: `${top}px` });
     const transform = `translate(${this.camera.x}px, ${this.camera.y}px) scale(${zoom})`;
     this.world.style.setProperty("--camera", transform);
-    this.world.classList.toggle("far", Boolean(this.arranged?.isSqueezed));
+    this.world.classList.toggle("far", view.w > 1 && zoom < FAR_ZOOM);
   }
 
   /** @param {boolean} isPlaying */
@@ -92,7 +106,7 @@ export class CalmViewport extends Viewport {
 
   zoom() {}
 
-  /** The page scrolls instead. @param {any[]} boxes */
+  /** The frame or the page scrolls instead. @param {any[]} boxes */
   reveal(boxes) {
     const id = this.focused?.id ?? boxes[0]?.id;
     if (id) this.scene.find(id)?.scrollIntoView({ block: "nearest" });

@@ -30,7 +30,6 @@ export class StudioBoard extends HTMLElement {
       budget_dollars: this.data.budget_dollars,
       zero_dollars: this.data.zero_dollars,
       trouble: this.data.trouble,
-      scenarios: this.data.scenarios,
       unguided: Boolean(this.data.first_hint),
       toggleRun: urls.run && this.attempt(() => (this.player ? this.stop() : this.run())),
       whatIf: urls.run && this.attempt(this.whatIf),
@@ -40,7 +39,7 @@ export class StudioBoard extends HTMLElement {
     this.replaceChildren(this.board.element);
     if (this.draft) this.keepDraft();
     if (urls.run && !calm) this.offerRun();
-    if (!this.board.page.bare && !calm) this.offerSkip();
+    if (!this.board.page.bare) this.offerSkip();
     if (this.data.verdict) this.showVerdict(this.data.verdict);
     this.board.update();
   }
@@ -108,7 +107,7 @@ export class StudioBoard extends HTMLElement {
     const status = el("span", { class: "board-saved" });
     const failure = el("p", { class: "board-failure", role: "alert" });
     board.corner.append(status);
-    board.bar.after(failure);
+    (board.head ?? board.bar).after(failure);
     editor.addEventListener("edited", () => {
       draft.set(editor.draft);
       board.stage?.finish();
@@ -141,18 +140,16 @@ export class StudioBoard extends HTMLElement {
 
   // A scenario on a calm board
 
-  /** Plays an open scenario, or "ordinary", on the draft. Resolves to its outcome (stage.js). */
+  /** Plays a scenario, or "ordinary", on the draft. Resolves to its outcome (stage.js). */
   async play(name, { seed, turn } = {}) {
     const { board } = this;
-    const scenario = this.data.scenarios.find((one) => one.name === name);
-    if (!scenario) throw new Error("The brief has no such open scenario.");
     board.stage.finish();
     this.playing?.abort();
     const playing = new AbortController();
     this.playing = playing;
-    const ended = board.stage.begin(scenario);
+    const ended = board.stage.begin(name);
     board.deselect();
-    this.scrollIntoView({ block: this.offsetHeight > innerHeight ? "start" : "nearest" });
+    board.head.parentNode.scrollIntoView({ block: "nearest" });
     this.fire("play-started", { scenario: name });
     let failure;
     this.startScenario({ scenario: name, seed, turn }, playing.signal).catch((error) => {
@@ -171,8 +168,10 @@ export class StudioBoard extends HTMLElement {
 
   /** The player lies unseen over the drawing, because it plays only while it is in sight. */
   async startScenario(asked, signal) {
-    const { html } = await this.send(this.data.urls.run, { design: this.design, ...asked });
+    const body = { design: this.design, ...asked };
+    const { html, title, seconds } = await this.send(this.data.urls.run, body);
     if (signal.aborted) return;
+    this.board.stage.introduce(title, seconds);
     const player = playerIn(html);
     player.dataset.view = "scenario";
     new TabStorage(player.dataset.place).forget();

@@ -73,8 +73,7 @@ export class Budget {
     [this.total, this.meaning] = [el("b", {}), el("span", {})];
     this.bar = el("i", {});
     const gauge = el("div", { "aria-hidden": "true" }, this.bar);
-    const words = el("p", {}, this.total, " ", this.meaning);
-    this.element = el("div", { class: "board-budget" }, words, gauge);
+    this.element = el("div", { class: "board-budget" }, this.total, " ", gauge, this.meaning);
   }
 
   update() {
@@ -144,15 +143,7 @@ export class Problems {
 
   update(problems) {
     const texts = problems.map(({ text, fix_title }) => [text, fix_title]);
-    if (!same(texts, this.texts)) this.replace(problems, texts);
-    // below the sheet of a calm board there is room only for the problems of the selection
-    const { editor, page } = this.board;
-    const only = page.calm ? editor.selection[0] : undefined;
-    for (const [i, { box, wire }] of problems.entries())
-      this.list.children[i].hidden = Boolean(only) && only !== (wire || box);
-  }
-
-  replace(problems, texts) {
+    if (same(texts, this.texts)) return;
     this.texts = texts;
     this.list.replaceChildren(...problems.map((problem) => this.row(problem)));
     const count = counted(problems.length, "problem");

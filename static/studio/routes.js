@@ -1,6 +1,7 @@
 // @ts-check
 // The paths of wires. A wire runs at right angles through the gaps between boxes, and shares a
 // stretch only with wires that have the same source or target. Pure.
+import { sum } from "../player/state/lists.js";
 import { around, middle, overlaps } from "./geometry.js";
 
 /** @typedef {{x: number, y: number}} Point */
@@ -13,6 +14,7 @@ const CLEARANCE = 10; // between a detour and the box that it passes
 const DETOURS_MAX = 6;
 const RADIUS = 9;
 const LABEL_PITCH = 20; // between two labels above one box
+const PLACE_PITCH = 10; // between two places that a label tries along its wire
 const LABEL_GAP_MIN = 70; // a narrower gap between two boxes has no room for a label
 
 /**
@@ -158,16 +160,21 @@ export function listLabelPlaces(points) {
   ];
 }
 
+/** Further places, all along a wire from its target back. @param {Point[]} points */
+export function listPlacesAlong(points) {
+  const length = sum(points.slice(1).map((point, i) => measure(points[i], point)));
+  const count = Math.floor(length / PLACE_PITCH);
+  return Array.from({ length: count }, (_, i) => ({ ...along(points, 1 - i / count), side: "on" }));
+}
+
 /** @param {Point[]} points */
 function listPlacesAtEnd(points) {
   const [before, end] = points.slice(-2);
   if (before.x === end.x) {
     const away = Math.sign(before.y - end.y);
-    return [0, LABEL_PITCH].map((more) => ({
-      x: end.x,
-      y: end.y + away * (LAST_TURN + more),
-      side: "on",
-    }));
+    return [LAST_TURN, LAST_TURN + LABEL_PITCH]
+      .filter((distance, i) => !i || distance <= measure(before, end))
+      .map((distance) => ({ x: end.x, y: end.y + away * distance, side: "on" }));
   }
   if (Math.abs(end.x - points[0].x) < LABEL_GAP_MIN)
     return ["below", "over"].map((side) => ({ x: (end.x + points[0].x) / 2, y: end.y, side }));

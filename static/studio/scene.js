@@ -7,7 +7,7 @@ import { nameOf, same } from "./edits.js";
 import { around, grown, measureOverlap, rectOf } from "./geometry.js";
 import { senderOf, summaryOf, zonesOf } from "./parts.js";
 import { figure } from "./readings.js";
-import { findRoute, listLabelPlaces, listStretches } from "./routes.js";
+import { findRoute, listLabelPlaces, listPlacesAlong, listStretches } from "./routes.js";
 import {
   AreaLabel,
   AreaShape,
@@ -20,6 +20,7 @@ import {
 } from "./shapes.js";
 
 const HAIR = 0.01; // a label had better cover many wires than any words
+const HEAD = 12; // around the tip of an arrow, which no other wire's label should cover
 const RATE = "100/s"; // a run adds about so much to the label of a wire
 
 // A wire that an edit does not touch keeps its identity, so a drag summarises none again.
@@ -197,13 +198,15 @@ export class Scene {
       const phrases = this.isCalm ? route.summary : [RATE, ...route.summary];
       const others = this.routes.filter((one) => one !== route && this.isCalm && phrases.length);
       const lines = others.flatMap(({ stretches }) => stretches.map((one) => grown(one, HAIR)));
-      const obstacles = [...taken, ...lines];
-      const options = listLabelPlaces(route.points).map((label) => {
+      const heads = others.map(({ points }) => grown(around(points.slice(-1)), HEAD));
+      const obstacles = [...taken, ...lines, ...heads];
+      const further = others.length ? listPlacesAlong(route.points) : [];
+      const options = [...listLabelPlaces(route.points), ...further].map((label) => {
         const { x, y, w, h } = layOutLabel(phrases, label.side);
         const rect = { x: label.x + x, y: label.y + y, w, h };
         return { label, rect, covered: sum(obstacles.map((other) => measureOverlap(rect, other))) };
       });
-      const { label, rect } = options.reduce((a, b) => (b.covered < a.covered ? b : a));
+      const { label, rect } = options.reduce((a, b) => (b.covered < a.covered - HAIR ? b : a));
       route.label = label;
       if (phrases.length) taken.push(rect);
     }

@@ -8,6 +8,7 @@ import { findLeader, isNew, isOpen, partOf } from "./parts.js";
 import { figure } from "./readings.js";
 
 const SCREEN_SHARE = 0.4; // that a tap gives the sheet, where it stands below the drawing
+const GAPS_PX = 24; // between the parts of the sheet
 
 function describePart(palette, design, box) {
   const leader = findLeader(palette, design, box);
@@ -71,7 +72,8 @@ export class Sheet {
     const key = `${selection} ${single?.part} ${design.boxes.length} ${design.wires.length}`;
     const hasNewType =
       key !== this.key && this.form.querySelector("[data-field=type]:focus-within");
-    if (key !== this.key) {
+    const isNewSelection = key !== this.key;
+    if (isNewSelection) {
       this.key = key;
       this.fields = selection.length ? fieldsOf(editor) : [];
       this.form.replaceChildren(...this.fields.map(({ element }) => element));
@@ -85,7 +87,16 @@ export class Sheet {
     this.showWires(single);
     for (const field of this.fields) field.update();
     this.measure();
+    if (isNewSelection && this.board.page.calm) this.condense();
     if (hasNewType) this.board.reveal(editor.selected); // its sheet may be taller
+  }
+
+  /** Marks a sheet whose controls do not all fit beside their help. */
+  condense() {
+    const { element, form, wires } = this;
+    element.classList.remove("dense");
+    const needed_px = form.offsetHeight + wires.offsetHeight + element.firstChild.offsetHeight;
+    element.classList.toggle("dense", needed_px > element.clientHeight - GAPS_PX);
   }
 
   /** A button is easier to tap than a thin line. */

@@ -1,6 +1,6 @@
 // @ts-check
-// The strip of a calm board that says what a scenario is doing to the customers, and how it ended.
-// The result stays until the drawing changes.
+// The strip of a calm board that says what a scenario is doing to the customers. Its `result` stays
+// until the drawing changes.
 import { el, setText, svg } from "../player/dom.js";
 import { button } from "./buttons.js";
 import { countHarmed } from "./customers.js";
@@ -76,19 +76,26 @@ export class Stage {
 
   /**
    * Resolves when the scenario has ended or was stopped.
-   * @param {{name: string, title: string, seconds: number}} scenario
+   * @param {string} name
    * @returns {Promise<Outcome>}
    */
-  begin(scenario) {
-    this.scenario = scenario;
+  begin(name) {
+    this.scenario = { name, title: "", seconds: 0 };
     this.record({});
-    this.show("playing", "Starting…");
-    setText(this.title, `${scenario.title}.`);
-    this.board.editor.emit("said", `${scenario.title}. The scenario begins.`);
+    setText(this.title, "");
+    setText(this.line, "Starting…");
     this.showProgress(0);
     return new Promise((resolve) => {
       this.resolve = resolve;
+      this.show();
     });
+  }
+
+  /** @param {string} title @param {number} seconds */
+  introduce(title, seconds) {
+    this.scenario = { name: this.scenario?.name ?? "", title, seconds };
+    setText(this.title, `${title}.`);
+    this.board.editor.emit("said", `${title}. The scenario begins.`);
   }
 
   /** `obstacle`: why the run cannot go on for now. @param {number} share @param {string} [obstacle] */
@@ -138,38 +145,33 @@ export class Stage {
     this.resolve = null;
     resolve(outcome);
     if (document.activeElement === this.stop) this.board.viewport.focus();
-    if (outcome.stopped) return this.clear();
+    if (outcome.stopped) this.clear();
+    this.show();
+    if (outcome.stopped) return;
     const counts = TALLIES.map(([name, , words]) => `${figure(outcome[name])} ${words}`);
-    this.board.editor.emit("said", `${this.showResult()} Customers: ${counts.join(", ")}.`);
+    this.board.editor.emit("said", `${this.result?.words} Customers: ${counts.join(", ")}.`);
   }
 
   /**
-   * Says how the finished run ended. The percentages are left to the verdict, which has those of the
+   * How the finished run ended. The percentages are left to the verdict, which has those of the
    * worst of several runs, and which has the last word on a run that survived.
    */
-  showResult() {
+  get result() {
     const { outcome } = this;
-    if (!outcome || outcome.stopped || this.isPlaying) return "";
+    if (!outcome || outcome.stopped || this.isPlaying) return null;
     const isMissed = (/** @type {any} */ day) => day.name === outcome.scenario && !day.met;
     const wasLucky = outcome.met && this.board.verdict?.days.some(isMissed);
-    const words = wasLucky ? LUCKY : describeResult(outcome);
-    this.show(outcome.met && !wasLucky ? "met" : "missed", words);
-    return words;
+    const words = `${this.scenario?.title}. ${wasLucky ? LUCKY : describeResult(outcome)}`;
+    return { state: outcome.met && !wasLucky ? "met" : "missed", words };
   }
 
   clear() {
     this.outcome = null;
-    this.element.hidden = true;
-    this.board.element.classList.remove("playing");
-    this.board.viewport.setPlaying(false);
   }
 
-  /** @param {string} state @param {string} words */
-  show(state, words) {
-    this.element.hidden = false;
-    this.element.dataset.state = state;
-    this.board.element.classList.toggle("playing", state === "playing");
-    this.board.viewport.setPlaying(state === "playing");
-    setText(this.line, words);
+  show() {
+    this.element.hidden = !this.isPlaying;
+    this.board.element.classList.toggle("playing", this.isPlaying);
+    this.board.viewport.setPlaying(this.isPlaying);
   }
 }

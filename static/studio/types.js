@@ -27,7 +27,7 @@
 
 /**
  * @typedef {{peak_percent: number, queue: number}} Load
- * @typedef {{name: string, title: string, seed: number, turn: number, p99_ms: number,
+ * @typedef {{name: string, title: string, met: boolean, seed: number, turn: number, p99_ms: number,
  *   p99_ms_max: number, availability_percent: number, availability_percent_min: number,
  *   loads?: Record<string, Load>}} ScenarioResult
  */

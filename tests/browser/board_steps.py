@@ -25,6 +25,11 @@ def press(page: Any, name: str) -> None:
     button(page, name).click()
 
 
+def unfold(page: Any, heading: str) -> None:
+    """Opens a section of the desk's column."""
+    page.locator("details:not([open]) > summary", has_text=heading).click()
+
+
 def keys(page: Any, names: str) -> None:
     for name in names.split():
         page.keyboard.press(name)

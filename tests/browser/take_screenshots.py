@@ -58,13 +58,14 @@ def test_photograph_the_first_term(live_site, new_context):
 
 
 def test_photograph_the_shop(live_site, page):
-    page.set_viewport_size({"width": 1280, "height": 1400})
+    page.set_viewport_size({"width": 1366, "height": 768})
     page.goto(f"{live_site}/studio/briefs/shop-6/")
     button(page, "See what happens").click()
-    stage = page.locator(".board-stage")
-    expect(stage).to_have_attribute("data-state", "missed", timeout=120_000)
+    button(page, "Why did it fail?").click(timeout=120_000)
+    button(page, "Watch the failed run of “A machine stops”").click()
+    expect(page.locator(".customer.failed").first).to_be_visible(timeout=120_000)
     page.mouse.move(0, 0)
-    save(page.locator("studio-board").screenshot(), DOCS / "images" / "shop.webp")
+    save(page.get_by_role("main").screenshot(), DOCS / "images" / "shop.webp")
 
 
 def test_photograph_a_puzzle(live_site, page):

@@ -28,7 +28,7 @@ def test_the_customers_bear_a_crash_and_keys_repair_it(new_context, live_site):
     stage = page.get_by_role("group", name="Scenario")
     expect(stage).to_contain_text("Shop is down.", **SIMULATED)
     expect(item(page, "shop").locator(".machine.down")).to_have_count(1)
-    expect(stage).to_contain_text("The design failed.", **SIMULATED)
+    expect(page.locator(".board-note")).to_contain_text("The design failed.", **SIMULATED)
     expect(page.locator(".board [aria-live]").last).to_contain_text("got an error")
     expect(item(page, "people")).to_have_accessible_name(re.compile("% get an error"))
     assert item(page, "people").locator(".customer.failed").count() > 12
@@ -44,7 +44,7 @@ def test_the_customers_bear_a_crash_and_keys_repair_it(new_context, live_site):
     item(page, "people").focus()
     keys(page, "a Enter")
     expect(item(page, "balancer")).to_be_focused()
-    expect(stage).to_be_hidden()
+    expect(page.locator(".board-note[data-result]")).to_have_count(0)
     keys(page, "ArrowRight Enter ArrowUp Escape")
     expect(item(page, "shop").locator(".machine")).to_have_count(2)
     expect(page.locator(".board-sheet .board-field label")).to_have_text(["Machines", "Size"])
@@ -54,7 +54,7 @@ def test_the_customers_bear_a_crash_and_keys_repair_it(new_context, live_site):
 
     # the sheet can open under the finger, so a tap on the drawing must not end in a click
     page.evaluate("() => addEventListener('click', () => (window.clicked = true), true)")
-    item(page, "database").tap()  # its scroll margin, unlike a label's, clears the head and foot
+    item(page, "database").tap()
     expect(page.get_by_role("group", name="Selection")).to_contain_text("Database")
     assert not page.evaluate("window.clicked")
 

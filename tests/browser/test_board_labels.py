@@ -82,7 +82,7 @@ COVERED_LABELS = """async ([palette, designs]) => {
   const found = [];
   let count = 0;
   for (const [name, design] of Object.entries(designs))
-    for (const columns of [2, 3, 4, 5]) {
+    for (const columns of [2, 3, 4, 5, 6]) {
       const scene = Object.assign(new Scene(palette), { axis: "y", isCalm: true });
       const loads = Object.fromEntries(
         design.boxes.map(({ id }) => [id, { peak_percent: 100, queue: 100 }]));
@@ -91,8 +91,10 @@ COVERED_LABELS = """async ([palette, designs]) => {
       const all = [...scene.element.querySelectorAll(":is(.on-wire, .load) rect, .box-body")];
       for (const label of all.filter((one) => one.closest(".on-wire"))) {
         count += 1;
-        if (all.some((other) => other !== label && meet(rect(label), rect(other))))
-          found.push(`${label.parentNode.dataset.wire} of ${name} in ${columns} columns`);
+        const { wire } = label.parentNode.dataset;
+        const arrows = scene.element.querySelectorAll(`:not([data-id="${wire}"]) > .wire-head`);
+        if ([...all, ...arrows].some((other) => other !== label && meet(rect(label), rect(other))))
+          found.push(`${wire} of ${name} in ${columns} columns`);
       }
     }
   return [count, found];
@@ -100,7 +102,7 @@ COVERED_LABELS = """async ([palette, designs]) => {
 
 
 @pytest.mark.full
-def test_nothing_covers_a_wires_label_in_our_shops(page, live_site):
+def test_a_wires_label_meets_no_box_and_no_other_arrow_in_our_shops(page, live_site):
     start(page, live_site)
     designs = {
         f"{brief.slug} {which}": plain(getattr(read_solution(brief.slug), which))

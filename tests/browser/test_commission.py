@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from labs.studio.dealt import pools
 from labs.studio.dealt.traits import Traits
 from tests.browser.axe import violations
-from tests.browser.board_steps import button, item, press
+from tests.browser.board_steps import button, item, press, unfold
 
 pytestmark = [pytest.mark.full, pytest.mark.django_db(transaction=True)]
 SIMULATED = {"timeout": 180_000}
@@ -61,6 +61,7 @@ def test_a_visitor_draws_from_nothing_adapts_and_decides(page, live_site, monkey
     page.locator("#by-lesson").get_by_role("link", name="A brief of your own").click()
     with page.expect_event("load"):
         press(page, "Meet your client")
+    unfold(page, "2. Scale")
     page.get_by_label("Cost (dollars a month)").fill("800")
     expect(page.get_by_text("Read as 800")).to_be_visible()
     assert violations(page, "a dealt brief") == []
@@ -79,11 +80,11 @@ def test_a_visitor_draws_from_nothing_adapts_and_decides(page, live_site, monkey
     fill(page, "cache", ttl_s=600)
     fill(page, "database", replicas=1, failover="majority", witness="london")
     fill(page, "service-provider", timeout_ms=300, fallback=True)
-    press(page, "Test my design")
+    press(page, "Test")
     expect(page.get_by_text("Missed: The machine with the records dies")).to_be_visible(**SIMULATED)
     expect(page.get_by_role("heading", name="The design misses")).to_be_visible(**SIMULATED)
     fill(page, "gateway-service", timeout_ms=1200, attempts=3)
-    press(page, "Test my design")
+    press(page, "Test")
     expect(page.get_by_role("heading", name="Your design meets")).to_be_focused(**SIMULATED)
     expect(page.locator("#said-cost_dollars")).to_contain_text("That is within")
 
@@ -92,7 +93,7 @@ def test_a_visitor_draws_from_nothing_adapts_and_decides(page, live_site, monkey
     item(page, "cache").click()
     page.locator("[data-command=remove]:visible").first.click()
     fill(page, "database", size="medium")
-    press(page, "Test my design")
+    press(page, "Test")
     expect(page.get_by_role("heading", name="4. Technology")).to_be_focused(**SIMULATED)
     page.get_by_label("What did you decide?").fill("More cores.")
     page.reload()

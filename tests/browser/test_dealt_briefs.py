@@ -29,7 +29,7 @@ def begin(page, site, student):
     press(page, "Start attempt 1")
     item = AttemptItem.objects.get(attempt__user=student)
     expect(page.locator(".board [data-id]")).to_have_count(1)
-    expect(page.locator("#sheet-brief")).to_contain_text(brief_of(None, item.dealt).story[:40])
+    expect(page.locator("#task")).to_contain_text(brief_of(None, item.dealt).story[:40])
     expect(page.locator(".board-budget")).to_contain_text("the mark is zero")
     return item
 
@@ -41,8 +41,8 @@ def draw(page, item, design):
 
 
 def ask_judge(page):
-    press(page, "Ask the judge")
-    mark = page.locator("#judgement dt:text-is('Mark') + dd")
+    press(page, "Test")
+    mark = page.locator(".design-grade b")
     expect(mark).to_be_visible(**JUDGED)
     expect(page.locator("#ask-advice")).to_have_count(0)
     return int(mark.inner_text().split()[0])

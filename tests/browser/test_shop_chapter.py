@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 from labs.studio import library
 from tests.browser.axe import violations
-from tests.browser.board_steps import button, item
+from tests.browser.board_steps import button, item, unfold
 from tests.browser.people import join_with_homework
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -25,16 +25,16 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     assert violations(page, "the shop") == []
     page.get_by_role("link", name="Chapter 1").tap()
     button(page, "See what happens").tap()
-    stage, task = page.locator(".board-stage"), page.get_by_role("heading", name="Your task")
-    expect(stage).to_have_attribute("data-state", "playing")
+    stage, task = page.locator(".board-stage"), page.locator("#task > summary")
+    expect(stage).to_be_visible()
     expect(task).to_be_hidden()
-    expect(stage).to_have_attribute("data-state", "missed", **SIMULATED)
+    expect(page.locator(".board-note")).to_have_attribute("data-result", "missed", **SIMULATED)
     expect(task).to_be_focused()
     page.keyboard.press("Tab")
-    expect(button(page, "Test my shop")).to_be_focused()
+    expect(button(page, "Give me a hint")).to_be_focused()
     expect(page.get_by_text("Cause:")).to_be_hidden()
-    button(page, "Why did it fail?").tap()
-    expect(page.get_by_text("Cause:")).to_be_visible(**SIMULATED)
+    button(page, "Why did it fail?").tap(**SIMULATED)
+    expect(page.get_by_text("Cause:")).to_be_visible()
     button(page, "Give me a hint").tap()
     expect(page.locator("#hints li:visible")).to_be_focused()
 
@@ -52,16 +52,17 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     button(page, "Add Load balancer").tap()
     item(page, "shop").tap()
     page.get_by_role("spinbutton", name="Machines").fill("2")
-    button(page, "Test my shop").tap()
+    button(page, "Test").tap()
     expect(page.get_by_role("heading", name="Your shop survives")).to_be_focused(**SIMULATED)
+    unfold(page, "Write down your decision")
     page.get_by_label("What did you decide?").fill("A spare machine.")
     page.reload()
     expect(page.locator("[data-assignment-note]")).to_contain_text("Your best result is 50 %")
     expect(page.get_by_label("What did you decide?")).to_have_value("A spare machine.")
-    page.get_by_role("link", name="Your shop", exact=True).tap()
+    page.get_by_role("main").get_by_role("link", name="Your shop", exact=True).tap()
     page.get_by_role("link", name="The only machine").tap()
     expect(page.get_by_label("What did you decide?")).to_have_value("A spare machine.")
-    button(page, "Compare with our design").tap()
+    page.get_by_role("link", name="Compare with our design").tap()
     expect(page.get_by_role("heading", name="Our design", exact=True)).to_be_visible()
     assert violations(page, "two designs") == []
     page.goto(f"{live_site}/studio/shop/document/")
@@ -95,14 +96,14 @@ def test_a_later_chapter_shows_its_numbers_and_keeps_the_answer_for_a_hint(page,
     button(page, "See what happens").click()
     said = re.compile(r"You predicted Database, which reached \d+\s%. Shop ran out")
     expect(page.locator("#prediction")).to_have_text(said, **SIMULATED)
-    measured, load = page.locator(".board-measured"), item(page, "shop").locator(".load")
-    expect(measured).to_contain_text(re.compile(r"p99 [\d,]+ ms \(target: at most 2,000"))
+    load = item(page, "shop").locator(".load")
     expect(load).to_have_text(re.compile(r"peak (9\d|100) %, queue \d+"))
     item(page, "shop").click()
     page.get_by_role("spinbutton", name="Machines").fill("3")
     page.keyboard.press("Tab")
-    expect(measured).to_contain_text("Before your change")
+    expect(page.locator(".board-note")).to_contain_text("before your change")
     expect(load).to_be_visible()
+    button(page, "Close").click()
     badges = page.locator(".board-new, [data-new]")
     expect(badges).to_have_count(0)
     button(page, "Give me a hint").click()
@@ -114,13 +115,13 @@ def test_a_later_chapters_cause_names_the_remedy_only_after_a_hint(page, live_si
     page.goto(f"{live_site}/studio/briefs/shop-8/")
     button(page, "See what happens").click()
     button(page, "Stop").click()
-    button(page, "Why did it fail?").click()
     expect(page.get_by_role("heading", name="misses an objective")).to_be_visible(**SIMULATED)
-    cause = page.locator(".design-cause")
-    expect(cause).to_have_text("Cause: The whole flood reached Shop.", use_inner_text=True)
+    button(page, "Why did it fail?").click()
+    cause = page.locator(".design-cause:visible")
+    expect(cause).to_contain_text("Cause: The whole flood reached Shop.", use_inner_text=True)
     button(page, "Give me a hint").click()
     named = "Cause: The whole flood reached Shop, because no rate limiter protects it."
-    expect(cause).to_have_text(named, use_inner_text=True)
+    expect(cause).to_contain_text(named, use_inner_text=True)
 
 
 @pytest.mark.full
@@ -130,11 +131,11 @@ def test_a_pass_is_not_claimed_for_a_design_that_fails(page, live_site):
     button(page, "Stop").click()
     heading = page.get_by_role("heading", name="Your shop survives")
     button(page, "Add Cache").click()
-    button(page, "Test my shop").click()
+    button(page, "Test").click()
     expect(heading).to_be_focused(**SIMULATED)
     item(page, "cache").click()
     button(page, "Delete").click()
-    button(page, "Test my shop").click()
+    button(page, "Test").click()
     expect(page.get_by_text("An earlier design of yours has passed")).to_be_visible(**SIMULATED)
     expect(heading).to_be_hidden()
     button(page, "Go back to that design").click()

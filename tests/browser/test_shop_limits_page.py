@@ -20,7 +20,7 @@ def test_the_limits_are_found_plotted_and_watched(new_context, live_site):
     button(page, "Add Load balancer").click()
     item(page, "shop").click()
     page.get_by_role("spinbutton", name="Machines").fill("2")
-    button(page, "Test my shop").click()
+    button(page, "Test").click()
     expect(page.get_by_role("heading", name="Your shop survives")).to_be_focused(**SIMULATED)
     button(page, "Find the limits").press("Enter")
     expect(page.get_by_role("heading", name="It survives about")).to_be_visible(**SIMULATED)

@@ -70,8 +70,6 @@ def test_those_moves_solve_the_shop(phone, live_site):
     tap(phone, "Add Service")
     for part in ("Database", "Outside provider", "Cache"):
         tap(phone, f"Add {part}")
-    view, zoom = (phone.locator(f".board-{name}").bounding_box() for name in ("viewport", "zoom"))
-    assert view["y"] + view["height"] <= zoom["y"] + 1
     select(phone, "people")
     tap(phone, "Add Load balancer")
     select(phone, "service")
@@ -84,10 +82,10 @@ def test_those_moves_solve_the_shop(phone, live_site):
     expect(phone.get_by_label("Bulkhead")).to_be_visible()
     tap(phone, "More components")
     expect(phone.get_by_role("button", name="Add Functions")).to_be_visible()
-    tap(phone, "Ask the judge")
+    phone.get_by_role("button", name="Test", exact=True).tap()
     expect(phone.locator("#announcement")).to_contain_text("The design", **SIMULATED)
     expect(phone.locator("#announcement")).to_have_text("The design meets the brief")
-    expect(phone.locator(".board-bill")).to_contain_text("The judge's bill")
+    expect(phone.locator(".board-budget")).to_contain_text("Bill:")
     expect(phone.get_by_role("main")).not_to_contain_text("” fails", use_inner_text=True)
     tap(phone, "What if you spent less?")
     expect(phone.locator("#advice")).to_contain_text("would fail", **SIMULATED)

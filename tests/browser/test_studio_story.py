@@ -13,7 +13,7 @@ from academy.quizzes.models import Help
 from labs.catalog.studio.design import plain
 from labs.studio import library
 from tests.browser.axe import violations
-from tests.browser.board_steps import item, press, start
+from tests.browser.board_steps import item, press, start, unfold
 from tests.browser.people import join_with_homework
 from tests.lab_page import until
 from tests.studio_cases import lacking
@@ -40,20 +40,20 @@ def test_from_a_brief_to_the_gallery(page, live_site):
     with page.expect_navigation():
         page.get_by_role("button", name="Import as a new design").click()
 
-    page.get_by_role("tab", name="Estimate").click()
+    unfold(page, "Your estimate")
     page.get_by_label("Machines, mean").fill("0,04k servers")
     desktop = page.viewport_size
     page.set_viewport_size({"width": 390, "height": 844})
-    page.get_by_role("button", name="Ask the judge").click()
+    press(page, "Test")
     expect(page.locator("#judgement")).to_contain_text("The design meets the brief", **JUDGED)
-    expect(page.locator("#judgement a[rel=next]")).to_be_in_viewport()
+    expect(page.locator("#judgement .design-days")).to_be_in_viewport()
     page.set_viewport_size(desktop)
     assert violations(page, "a verdict") == []
 
     User.objects.update(is_guest=False)
     members.enrol(SchoolClass.objects.create(name="Systems"), User.objects.get(), JoinMethod.CODE)
     page.reload()
-    page.get_by_role("tab", name="Estimate").click()
+    unfold(page, "Your estimate")
     expect(page.locator("#said-machines")).to_have_text("Read as 40. That is 10 times too high.")
     page.get_by_text("Share", exact=True).click()
     page.get_by_role("button", name="Show in the gallery").click()
@@ -75,13 +75,13 @@ def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
         press(page, "Import as a new design")
     join_with_homework("shortener")
     page.reload()
-    press(page, "Ask the judge")
+    press(page, "Test")
     expect(page.locator("#judgement")).to_contain_text("The design misses an objective", **JUDGED)
-    expect(page.locator(".design-cause")).to_contain_text("links has a timeout of 3,000 ms")
+    expect(page.locator(".design-cause").first).to_contain_text("links has a timeout of 3,000 ms")
     assert violations(page, "a verdict with a cause") == []
-    missed = re.search(r"Only [\d.]+ %", page.locator(".design-days").inner_text())[0]
-    press(page, "Show the cause on the board")
+    press(page, "Show it on the board")
     expect(page.locator(".board-sheet").get_by_label("Timeout")).to_have_value("3000")
+    press(page, "Close")
     expect(page.locator("[data-assignment-note]")).to_contain_text("Your best result is", **JUDGED)
     press(page, "Suggest a remedy")
     expect(page.locator("#advice")).to_contain_text("a remedy halves what it earns")
@@ -91,8 +91,8 @@ def test_a_missed_day_names_its_cause_and_can_be_watched(page, live_site):
     expect(page.locator("#advice")).to_be_focused()
     assert Help.objects.get().subject == "shortener"
     page.get_by_role("button", name="Watch the failed run").click()
-    expect(page.locator(".board-rehearsal")).to_contain_text(f"failed. {missed}", **JUDGED)
-    expect(page.locator(".chip.scenario")).to_have_text("A machine stops")
+    failed = "A machine stops. The design failed."
+    expect(page.locator(".board-note")).to_contain_text(failed, **JUDGED)
     assert errors == []
 
 
@@ -108,7 +108,7 @@ def test_a_rehearsal_has_a_result_and_leaves_the_numbers_of_the_judge_alone(page
     press(page, "Rehearse: A rush")
     source = page.locator("#estimate [data-source]")
     expect(source).to_contain_text("This run had an unusual load", **JUDGED)
-    press(page, "Ask the judge")
+    press(page, "Test")
     expect(bill).to_contain_text("Why it is there: On an ordinary day", **JUDGED)
     expect(result).to_contain_text("Rehearsal missed", **JUDGED)
     expect(page.locator("lab-run")).not_to_contain_text("On target")
@@ -137,7 +137,7 @@ def test_the_shop_is_solved_on_a_phone_by_roles_and_names_alone(new_context, liv
     for part in ("Load balancer", "Service", "Cache", "Database"):
         tap(f"Add {part}")
     tap("Service", outline)
-    expect(sheet.get_by_label("Name")).to_be_focused()
+    expect(sheet.locator(":focus")).to_have_count(1)
     sheet.get_by_label("Machines").fill("4")
     tap("Add Outside provider")
     tap("Wire from Service to Reviews", outline)
@@ -146,17 +146,16 @@ def test_the_shop_is_solved_on_a_phone_by_roles_and_names_alone(new_context, liv
     expect(outline).to_contain_text("called by Load balancer, calls Cache and Reviews")
     assert page.evaluate("document.documentElement.scrollWidth") == 320
     assert violations(page, "the drawing as a list") == []
-    tap("Ask the judge")
+    tap("Test")
     expect(page.locator("#announcement")).to_have_text("The design meets the brief", **JUDGED)
 
-    tap("Run")
-    until(page, "p.session.status === 'live'")
     page.evaluate("""() => {
       window.heard = [];
       const { voice } = document.querySelector("studio-board").board;
       new MutationObserver(() => heard.push(voice.textContent)).observe(voice, { childList: true });
     }""")
-    tap("Rehearse: A machine stops")
+    tap("Stop")
+    tap("Watch “A machine stops”")
     page.wait_for_function("() => heard.join().includes('Service: partly down')", **JUDGED)
 
 
@@ -170,7 +169,8 @@ def test_the_board_of_a_failed_run_says_what_split_brain_did_to_the_customers(pa
     )
     with page.expect_navigation():
         page.get_by_role("button", name="Import as a new design").click()
-    page.get_by_role("button", name="Ask the judge").click()
+    page.get_by_role("link", name="Open the workbench").click()
+    press(page, "Test")
     watch = page.get_by_role("button", name=re.compile("Watch.*A zone is cut off"))
     expect(page.locator("#judgement")).to_contain_text("which is split brain", **JUDGED)
     watch.click(**JUDGED)

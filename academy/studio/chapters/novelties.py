@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 
-from labs.catalog.studio.brief import Brief, Scenario
+from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.palette import COMPONENT_TYPES, WIRE
 from labs.engine.faults import words
 
@@ -27,12 +27,6 @@ def list_novelties(brief: Brief) -> list[str]:
         *places.values(),
         *(f"{words(own)} on {name_owner(owner)}" for owner, own in labels.items()),
     ]
-
-
-def list_further_trouble(brief: Brief, previous: Brief) -> list[Scenario]:
-    """The new scenarios besides the one that plays first."""
-    known = {brief.chapter and brief.chapter.trouble, *(day.name for day in previous.days)}
-    return [day for day in brief.public().days if day.name not in known]
 
 
 def name_owner(owner: str) -> str:

@@ -12,7 +12,7 @@ from academy.site.refusals import Refused
 from academy.studio import board, judgements
 from academy.studio.chapters import designs
 from academy.studio.chapters.changes import list_changes
-from academy.studio.chapters.novelties import list_further_trouble, list_novelties
+from academy.studio.chapters.novelties import list_novelties
 from academy.studio.chapters.shops import Chapter, Shop, read_shop
 from academy.studio.models import SENTENCE_MAX
 from academy.studio.workspaces import Workspace
@@ -22,7 +22,7 @@ from labs.studio.ladder import Open, list_open
 from labs.studio.shop import make_start
 
 TEMPLATE = "studio/chapters/chapter.html"
-WORKBENCH = "workbench"  # in the query of a chapter's design: show it in the studio's own page
+WORKBENCH = "workbench"  # in the query of a design: show it on the free canvas
 
 
 def read_chapter(request: HttpRequest, slug: str) -> tuple[Shop, Chapter]:
@@ -95,7 +95,6 @@ def show_design(request: HttpRequest, workspace: Workspace, page: dict[str, Any]
         "board": shown,
         "hints": brief.chapter.hints[:-1],  # the last one names the moves, and is asked for
         "novelties": list_novelties(brief) if previous else [],
-        "further_trouble": list_further_trouble(brief, previous.brief) if previous else [],
         "starts": {"own": own and plain(own), "ours": plain(ours), "passed": passed},
         "has_own_start": own is not None,
         "began_as_ours": own and not chapter.passed and shop.find_origin(chapter, design) != own,

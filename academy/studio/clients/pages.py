@@ -45,7 +45,7 @@ def show_commission(
     parts, settings = list_open(
         library.briefs()[EASY_CHAPTER if commission.is_easy else LAST_CHAPTER]
     )
-    shown: dict[str, Any] = board.calm(board.data(workspace)) | {"trouble": brief.days[-1].name}
+    shown: dict[str, Any] = page["board"] | {"trouble": brief.days[-1].name}
     shown["palette"] |= {"open": [*parts, *settings], "new": []}
     first = commission.first_drawing or None
     more = {

@@ -40,7 +40,7 @@ def opening(request: HttpRequest) -> HttpResponse:
 @in_workspace
 def change(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     commissions.apply_change(get_object_or_404(Commission, design=workspace.design))
-    return redirect(f"{workspace.url}#design")
+    return redirect(workspace.url)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

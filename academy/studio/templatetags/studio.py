@@ -12,6 +12,7 @@ from academy.quizzes.models import Attempt, RegradeRun
 from academy.quizzes.pages.notices import Notices
 from academy.studio.briefs import Task
 from academy.studio.models import Design, Judgement
+from academy.studio.scenario_rows import count_hidden, list_rows
 from labs.catalog.studio import LAB, board
 from labs.catalog.studio.brief import HOURS, Brief
 from labs.catalog.studio.palette import CORES
@@ -26,19 +27,25 @@ from lessons.questions.briefs import deals_briefs
 register = template.Library()
 register.filter(count_gain)
 register.filter(deals_briefs)
+register.simple_tag(list_rows)
+register.simple_tag(count_hidden)
 
 
-@register.inclusion_tag("studio/parts/brief.html")
-def show_brief(task: Task, notices: Notices | None = None, slot: int = 0) -> dict[str, Any]:
-    """The template gets only the number of the hidden days. In an attempt, `slot` is the question
-    that `notices` may correct.
-    """
+@register.inclusion_tag("studio/parts/story.html")
+def show_story(task: Task, notices: Notices | None = None, slot: int = 0) -> dict[str, Any]:
+    """In an attempt, `slot` is the question that `notices` may correct."""
+    prompt_html = (notices or Notices()).render_prompt(slot, task.prompt_html)
+    return {"slot": slot, "prompt_html": prompt_html, "story": task.brief.story}
+
+
+@register.inclusion_tag("studio/parts/brief.html", takes_context=True)
+def show_brief(context: Any, task: Task) -> dict[str, Any]:
+    """The template gets no hidden scenario."""
     brief, each = task.brief.public(), task.brief.requests_each()
     return {
         "brief": brief,
-        "slot": slot,
-        "prompt_html": (notices or Notices()).render_prompt(slot, task.prompt_html),
-        "hidden_days": len(task.brief.days) - len(brief.days),
+        "unmarked": context.get("unmarked"),
+        "has_scenarios": bool(task.brief.days),
         "facts": board.facts(brief),
         "scaling": board.scaling(brief),
         "regions": [regions.PLACES[crowd.region][0] for crowd in brief.users],
@@ -58,13 +65,6 @@ def show_traffic(brief: Brief) -> dict[str, Any]:
 @register.simple_tag
 def show_strict_rule() -> str:
     return STRICT_RULE
-
-
-@register.simple_tag
-def show_prompt(task: Task, notices: Notices | None, slot: int) -> str:
-    """The text of the question that asks for a brief, with the corrections in `notices`."""
-    prompt = (notices or Notices()).render_prompt(slot, task.prompt_html)
-    return format_html('<div data-prompt="{}">{}</div>', slot, prompt)
 
 
 @register.simple_tag

@@ -7,6 +7,7 @@ which each id is the name that the student gave. Nothing here is marked.
 import re
 from collections.abc import Iterator, Sequence
 from itertools import count
+from textwrap import wrap
 from typing import Any
 
 from msgspec.structs import replace
@@ -25,7 +26,7 @@ from labs.studio.trials import list_configs
 FAULT_MINUTE = 8
 ENDLESS_S = 600  # longer than any shift
 WATCHING = (Action(what="wait"),) * 3
-ID_LENGTH_MAX = 15  # which fits a box of the map
+ID_LENGTH_MAX = 20  # which fits a box of the map
 
 
 def plan_night(
@@ -71,7 +72,8 @@ def name_parts(design: Design) -> dict[str, str]:
     for box in design.boxes:
         if box is not people:
             words = re.findall(r"[a-z0-9]+", box.title.lower())
-            add(box.id, "-".join(words)[:ID_LENGTH_MAX].rstrip("-") or box.part)
+            fitting = wrap(" ".join(words), ID_LENGTH_MAX) or [box.part]
+            add(box.id, fitting[0].replace(" ", "-"))
     for wire in design.wires:
         add(wire.id, f"{ids[wire.source]}-to-{ids[wire.target]}"[:36])
     return ids

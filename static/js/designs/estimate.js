@@ -11,7 +11,7 @@ const DAY_US = 24e6;
 const CLOSE = 2; // an estimate within this factor leads to the same design
 const EXACT = 1.1;
 const FAILING = 0.05; // a run in which a greater share fails tells nothing of an ordinary day
-const UNUSUAL = "This run had an unusual load or many failures. Start a new one, or ask the judge.";
+const UNUSUAL = "This run had an unusual load or many failures. Start a new one, or press Test.";
 const UNREADABLE = "This cannot be read. Write a number like 1500 or 28k, with or without a unit.";
 
 const spelled = (number, digits) =>
