@@ -20,7 +20,8 @@ OPEN_PER_USER_MAX = 2
 OPEN_OF_GUESTS_MAX = 30  # together, since one person can be many guests
 OPEN_MAX = 600
 PER_HOUR_MAX = 120  # of one user
-MARK = "mark"  # the kind of request that no limit refuses
+MARK = "mark"
+UNCOUNTED = (MARK, "limits")  # the kinds of request that the site makes, which no limit refuses
 
 
 def ask(request: Any) -> None:
@@ -36,7 +37,7 @@ def enqueue(request: Any, **order: Any) -> None:
 
 
 def check_limits(model: Any, user: User) -> None:
-    asked: QuerySet[Any] = model.objects.exclude(kind=MARK)
+    asked: QuerySet[Any] = model.objects.exclude(kind__in=UNCOUNTED)
     waiting = asked.filter(state__in=OPEN)
     if waiting.filter(user=user).count() >= OPEN_PER_USER_MAX:
         raise Refused(

@@ -9,6 +9,8 @@ from labs.studio.dealt.pools import PRACTICE_SLUG
 
 app_name = "studio"
 
+to_chapter = RedirectView.as_view(pattern_name="studio:brief")  # for links that people hold
+
 reading = [
     path("run/", board.run),
     path("player/", board.player),
@@ -21,6 +23,7 @@ changing = [
     path("judge/", actions.judge),
     path("moves/", actions.show_moves, name="moves"),
     path("judgement/", views.judgement),
+    path("limits/", limits.limits),
     path("watch/", watching.of_design),
     path("change/", clients.change),
     path("decision/", clients.decision),
@@ -38,9 +41,7 @@ urlpatterns = [
     path("studio/shop/", chapters.overview, name="shop"),
     path("studio/shop/document/", chapters.document, name="document"),
     path("studio/shop/<slug:slug>/compare/", chapters.compare, name="compare"),
-    path("studio/shop/<slug:slug>/limits/", limits.limits, name="limits"),
-    path("studio/shop/<slug:slug>/limits/progress/", limits.progress, name="limits_progress"),
-    path("studio/shop/<slug:slug>/limits/<uuid:id>/watch/", limits.watch, name="limits_watch"),
+    path("studio/shop/<slug:slug>/limits/", to_chapter, name="limits"),
     path("studio/import/", actions.import_file, name="import"),
     path("studio/designs/", actions.create, name="create"),
     path(

@@ -21,11 +21,12 @@ from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, AttemptItem
 from academy.quizzes.schedules import visibility
 from academy.studio import briefs, judgements, workspaces
+from academy.studio.limits import surveys
 from academy.studio.workspaces import Workspace, in_workspace
 from labs import runs
 from labs.catalog.studio import LAB
 from labs.catalog.studio.board import parameters
-from labs.catalog.studio.brief import Brief
+from labs.catalog.studio.brief import ORDINARY, Brief
 from labs.catalog.studio.design import read, read_design
 from labs.models import Run
 from labs.places import Kind, Place
@@ -78,13 +79,20 @@ def of_answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
 
 def find_brief(workspace: Workspace, name: object) -> Brief:
     """The brief with which a board plays this scenario. A hidden one opens to a student whose
-    design has missed it.
+    design has missed it, and so does one in which their drawing gave way beyond its limits.
     """
     brief = workspace.task.brief
-    is_hidden = any(day.hidden and day.name == name for day in brief.days)
-    found = judgements.newest(workspace) if is_hidden and workspace.is_own else None
+    if not workspace.is_own or name in (None, ORDINARY, *(day.name for day in brief.public().days)):
+        return brief
+    found = judgements.newest(workspace)
     if found and find_missed(found.verdict or found.progress, name):
         return open_only(read(found.brief, Brief), name)
+    is_own_shop = workspace.design.is_of_shop and not workspace.design.item
+    if is_own_shop and (
+        survey := surveys.find_latest(workspace.user, workspace.drawing, brief.slug)
+    ):
+        days = tuple(one.scenario for one in survey.list_breaking() if one.scenario)
+        return open_only(replace(brief, days=days, chapter=UNSET), name)
     return brief
 
 

@@ -54,6 +54,10 @@ def test_the_trouble_plays_before_the_task_and_the_repair_is_kept(new_context, l
     page.get_by_role("spinbutton", name="Machines").fill("2")
     button(page, "Test").tap()
     expect(page.get_by_role("heading", name="Your shop survives")).to_be_focused(**SIMULATED)
+    button(page, "Watch it give way").tap(**SIMULATED)
+    expect(stage).to_contain_text("times the peak.")
+    button(page, "Stop").tap()
+    assert violations(page, "a pass") == []
     unfold(page, "Write down your decision")
     page.get_by_label("What did you decide?").fill("A spare machine.")
     page.reload()

@@ -10,6 +10,7 @@ from django.conf import settings
 from django.test import Client
 from django.urls import reverse
 
+from academy.accounts.models import User
 from academy.classes.models import SchoolClass
 from academy.gradebook import consistency
 from academy.learning.models import SharedReport
@@ -20,6 +21,7 @@ from academy.quiz_management import releases
 from academy.quizzes.marking import own_work
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy
+from academy.studio.limits import surveys
 from academy.studio.models import Commission, Design
 from labs.models import Run
 from lessons.models import Draft
@@ -124,8 +126,9 @@ def read_nights():
 
 
 def read_limits():
-    latest = get("cleo", "/studio/shop/shop-6/limits/").context["latest"]
-    return [latest.times, latest.degraded_times, latest.cost_dollars]
+    stored = surveys.select_finished(User.objects.get(username="cleo"), "shop-6").first()
+    cost_dollars, *margins = surveys.read_survey(stored).figures
+    return [*margins, cost_dollars]
 
 
 def read_showcase():

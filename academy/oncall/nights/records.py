@@ -83,7 +83,7 @@ def describe_standing(history: History) -> Standing | None:
     if newest is None or newest.passed is None:
         return None
     survived = [night for night in history.debriefed if night.is_survived and not night.is_ours]
-    survey = surveys.find_latest(history.user, newest.passed.drawing)
+    survey = surveys.find_latest(history.user, newest.passed.drawing, newest.brief.slug)
     return Standing(
         slug=newest.brief.slug,
         survived=[night.found.scenario.title for night in survived],

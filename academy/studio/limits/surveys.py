@@ -11,16 +11,17 @@ from django.db.models import QuerySet
 from academy.accounts.models import User
 from academy.judging import requests
 from academy.judging.models import State
-from academy.site.refusals import Refused
 from academy.studio import briefs, judgements
-from academy.studio.chapters.shops import Chapter
-from academy.studio.models import FirstPass, Judgement
+from academy.studio.limits.scores import Figures, find_best
+from academy.studio.models import Judgement
+from labs.catalog.studio.brief import Brief
 from labs.catalog.studio.design import read, read_design
 from labs.studio.problems import problems
-from labs.studio.search.limits import Limits, describe_margin
+from labs.studio.search.limits import Limits, Margin, describe_margin
 from labs.users import AnyUser
 
-KEPT_MAX = 12  # for one chapter
+KEPT_MAX = 12  # for one chapter, besides the best
+TURNS_BACK = 2  # in the queue, so that verdicts come first
 
 
 class Survey(NamedTuple):
@@ -30,29 +31,19 @@ class Survey(NamedTuple):
     limits: Limits
 
     @property
-    def slug(self) -> str:
-        return str(self.judgement.brief["slug"])
-
-    @property
-    def cost_dollars(self) -> int:
-        return self.judgement.cost_dollars
-
-    @property
-    def times(self) -> int:
-        return self.limits.healthy.times
-
-    @property
-    def degraded_times(self) -> int:
-        return self.limits.degraded.times
+    def figures(self) -> Figures:
+        healthy, degraded = self.limits.healthy, self.limits.degraded
+        return Figures(self.judgement.cost_dollars, healthy.times, degraded.times)
 
     @property
     def text(self) -> str:
         """Such as "about 5 times the peak"."""
-        return describe_margin(self.times)
+        return describe_margin(self.limits.healthy.times)
 
-    @property
-    def degraded_text(self) -> str:
-        return describe_margin(self.degraded_times)
+    def list_breaking(self) -> list[Margin]:
+        """The margins beyond which the design gave way, each with a run of its own."""
+        margins = (self.limits.healthy, self.limits.degraded)
+        return list({one.scenario.name: one for one in margins if one.scenario}.values())
 
 
 def select(user: AnyUser, slug: str = "") -> QuerySet[Judgement]:
@@ -69,46 +60,47 @@ def read_survey(judgement: Judgement) -> Survey:
     return Survey(judgement, read(judgement.verdict, Limits))
 
 
-def find_latest(user: AnyUser, drawing: dict[str, Any]) -> Survey | None:
+def find_latest(user: AnyUser, drawing: dict[str, Any], slug: str = "") -> Survey | None:
     """None while its chapter is in the student's exam."""
-    found = select_finished(user).filter(drawing=drawing).first()
+    found = select_finished(user, slug).filter(drawing=drawing).first()
     if found is None or briefs.why_limited(user, found.brief["slug"]):
         return None
     return read_survey(found)
 
 
-def find_accepted(user: AnyUser, chapter: Chapter) -> Judgement | FirstPass:
-    """The last design that met every scenario of a passed chapter, even above the budget. It may
-    be the repair after a night.
-    """
-    assert chapter.passed
-    own = Judgement.objects.filter(user=user.pk, kind=Judgement.Kind.DESIGN, design__item=None)
-    met = own.filter(design__slug=chapter.brief.slug, verdict__met=True)
-    return met.first() or chapter.passed
+def find_request(user: AnyUser, drawing: dict[str, Any], brief: Brief) -> Judgement | None:
+    """The request for this drawing's limits under the chapter and the judge as they are now."""
+    same = select(user, brief.slug).filter(drawing=drawing, conditions=judgements.conditions(brief))
+    return same.exclude(state=State.CANCELLED).first()
+
+
+def list_comparable(user: AnyUser, brief: Brief) -> list[Survey]:
+    """Those of designs within the budget, under the chapter and the judge as they are now."""
+    own = select_finished(user, brief.slug).filter(cost_dollars__lte=brief.budget_dollars)
+    return [read_survey(one) for one in own.filter(conditions=judgements.conditions(brief))]
 
 
 @transaction.atomic
-def ask(user: User, chapter: Chapter) -> None:
-    """Asks for the limits of the accepted design, unless they are under way or the latest known.
-    Raises Refused.
+def ask(user: User, drawing: dict[str, Any], brief: Brief, cost_dollars: int) -> None:
+    """Asks for the limits of a design that has passed, unless they are known or under way.
+
+    No quota applies, because the pass has counted. It replaces an unfinished request of the chapter.
     """
     requests.lock_user(user.pk)
-    accepted, earlier = find_accepted(user, chapter), select(user, chapter.brief.slug)
-    if any(one.blocks for one in problems(read_design(accepted.drawing), chapter.brief)):
-        raise Refused("The chapter has changed since your pass. Test your shop again first.")
-    work = judgements.columns(accepted.drawing, chapter.brief)
-    same = earlier.filter(drawing=accepted.drawing, conditions=work["conditions"])
-    newest = earlier.exclude(state=State.CANCELLED).first()
-    if newest and newest in same and "error" not in newest.verdict:
+    found = find_request(user, drawing, brief)
+    if found and "error" not in found.verdict:
         return
-    others = select_finished(user, chapter.brief.slug).exclude(drawing=accepted.drawing)
-    kept = list(others.values_list("pk", flat=True)[: KEPT_MAX - 1])
-    judgements.discard(
-        Judgement.objects.filter(
-            pk__in=[*earlier.exclude(pk__in=kept).values_list("pk", flat=True)]
-        )
-    )
-    cost_dollars = accepted.verdict["cost_dollars"]
-    requests.ask(
-        Judgement(user=user, kind=Judgement.Kind.LIMITS, cost_dollars=cost_dollars, **work)
-    )
+    if any(one.blocks for one in problems(read_design(drawing), brief)):
+        return  # the chapter has changed since the pass
+    discard_surplus(user, brief)
+    work = judgements.columns(drawing, brief)
+    survey = Judgement(user=user, kind=Judgement.Kind.LIMITS, cost_dollars=cost_dollars, **work)
+    requests.enqueue(survey, sender=f"limits:{user.pk}", turns_back=TURNS_BACK)
+
+
+def discard_surplus(user: User, brief: Brief) -> None:
+    by_figures = {one.figures: one.judgement.pk for one in list_comparable(user, brief)}
+    best = [by_figures[one] for one in find_best([*by_figures])] if by_figures else []
+    latest = select_finished(user, brief.slug).values_list("pk", flat=True)[: KEPT_MAX - 1]
+    surplus = select(user, brief.slug).exclude(pk__in=[*best, *latest])
+    judgements.discard(Judgement.objects.filter(pk__in=[*surplus.values_list("pk", flat=True)]))

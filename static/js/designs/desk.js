@@ -136,6 +136,7 @@ async function showJudgement() {
   results = (isCurrent && verdict.days) || [];
   estimate?.showVerdict(isBilled ? verdict.measured : null, isCurrent);
   if (passed && isCurrent) showPass(verdict.mark_percent === 100);
+  if (isBilled && passed?.hidden === false) byId("limits")?.dispatchEvent(new Event("passed"));
   chooseTrouble();
   markPlaying();
   showPrediction();
@@ -154,6 +155,7 @@ judgement.addEventListener("submit", (event) => {
   event.preventDefault();
   play(day, { seed: Number(seed), turn: Number(turn) });
 });
+byId("limits")?.addEventListener("htmx:afterSwap", () => work.hidden || makeRoom());
 board.addEventListener("play-started", (event) =>
   markPlaying(/** @type {CustomEvent} */ (event).detail.scenario),
 );
@@ -184,8 +186,8 @@ byId("ask-judge")?.addEventListener("htmx:beforeRequest", () => {
 });
 desk.addEventListener("click", (event) => {
   const pressed = /** @type {Element} */ (event.target).closest("button");
-  const { play: scenario, start, billed, why } = pressed?.dataset ?? {};
-  if (scenario) play(scenario);
+  const { play: scenario, seed, turn, start, billed, why } = pressed?.dataset ?? {};
+  if (scenario) play(scenario, seed ? { seed: Number(seed), turn: Number(turn) } : undefined);
   if (billed) board.select(billed);
   if (start) board.editor?.commit(starts[start], "The design is replaced. Undo brings yours back.");
   if (start === "own") byId("began-as-ours")?.remove();

@@ -1,14 +1,12 @@
-"""Finding the limits of a shop that has passed a chapter."""
-
-import re
-from datetime import timedelta
+"""How good a pass is: its bill and its limits, beside ours and the student's best."""
 
 import pytest
-from django.db.models import F
 
 from academy.judging import requests
-from academy.studio import jobs, judgements
+from academy.studio import jobs
 from academy.studio.limits import surveys
+from academy.studio.limits.scores import Figures, write_challenge
+from academy.studio.limits.views import read_our_figures
 from academy.studio.models import FirstPass, Judgement
 from labs.catalog.studio import LAB
 from labs.catalog.studio.design import plain
@@ -18,101 +16,115 @@ from labs.studio import library
 from labs.studio.incidents.files import Setting, configure
 from labs.studio.ladder import list_chapters
 from labs.studio.search.landmarks import read_landmarks
-from tests.studio_cases import EARLIER_VERDICT, drawn, judge_all, pass_brief
+from labs.studio.search.limits import Limits, Margin
+from tests.studio_cases import EARLIER_VERDICT, drawn, judge_all, pass_brief, send
 
 pytestmark = pytest.mark.django_db
-LIMITS = "/studio/shop/shop-0/limits/"
 OURS = library.reference("shop-0")
+PASS = EARLIER_VERDICT | {"mark_percent": 100, "met": True, "cost_dollars": 231}
 
 
 @pytest.fixture
 def hers(as_user, alice):
-    verdict = EARLIER_VERDICT | {"mark_percent": 100, "met": True, "cost_dollars": 231}
-    pass_brief(alice, "shop-0", drawing=plain(OURS), verdict=verdict)
+    pass_brief(alice, "shop-0", drawing=plain(OURS), verdict=PASS)
     return as_user(alice)
 
 
-def find_limits(client):
-    client.post(LIMITS)
-    judge_all()
-    return client.get(LIMITS).text
+@pytest.fixture
+def url(hers):
+    url = hers.post("/studio/designs/", {"brief": "shop-0"}).url.partition("#")[0]
+    hers.post(f"{url}judge/", {"cancel": "yes"})
+    return url
 
 
-def list_points(page):
-    return re.findall(r'data-source="(\w+)" data-cost="(\d+)"', page)
+@pytest.fixture
+def measure(hers, url, monkeypatch):
+    """Stores a further pass, and gives it these limits without running it."""
+
+    def measure(machines, cost_dollars, times):
+        drawing = plain(configure(OURS, (Setting("shop", "machines", machines),)))
+        FirstPass.objects.update(drawing=drawing, verdict=PASS | {"cost_dollars": cost_dollars})
+        monkeypatch.setattr(jobs, "find_limits", lambda *_: Limits(Margin(times), Margin(0)))
+        hers.post(f"{url}limits/")
+        judge_all()
+        return hers.get(f"{url}limits/").context["scores"]
+
+    return measure
 
 
-def test_the_limits_are_found_in_turns_and_the_run_is_the_one_that_gave_way(
-    hers, alice, monkeypatch
-):
+def count_surveys():
+    return Judgement.objects.filter(kind=Judgement.Kind.LIMITS).count()
+
+
+def test_the_bill_shows_at_once_and_the_run_is_the_one_that_gave_way(hers, alice, url, monkeypatch):
     monkeypatch.setattr(jobs, "TURN_S", 0)
-    assert f'action="{LIMITS}"' in hers.get("/studio/shop/shop-0/compare/").text
-    assert "Position 1 in the queue" in hers.post(LIMITS, follow=True).text
-    assert "<progress" in hers.get(f"{LIMITS}progress/").text
-    page = find_limits(hers)
-    assert hers.get(f"{LIMITS}progress/").headers["HX-Refresh"] == "true"
-    assert "It survives about 5 times the peak" in page
-    assert "With a machine down, it survives less than the peak" in page
-    points = list_points(page)
-    assert points[0] == ("latest", "231") and {"ours", "computed"} <= dict(points).keys()
-    survey = surveys.find_latest(alice, plain(OURS))
-    assert (survey.text, survey.cost_dollars) == ("about 5 times the peak", 231)
+    waiting = hers.post(f"{url}limits/")
+    assert [one.own for one in waiting.context["scores"]] == ["$231", "…", "…"]
+    assert "<progress" in waiting.text
+    judge_all()
+    done, ours = hers.post(f"{url}limits/"), read_our_figures("shop-0")
+    assert [one.own for one in done.context["scores"]] == ["$231", f"{ours.times}×", "under 1×"]
+    assert "Ours is cheaper." in done.text and "Watch it give way" in done.text
+    assert count_surveys() == 1
 
-    watch = f"{LIMITS}{Judgement.objects.get().pk}/watch/"
-    assert hers.post(watch, {"day": "crash"}).status_code == 404
-    assert hers.post(watch, {"day": "healthy"}).url == f"/runs/{Run.objects.get().pk}/"
+    gave_way = surveys.find_latest(alice, plain(OURS)).limits.healthy.result
+    asked = {"scenario": "healthy", "seed": gave_way.seed, "turn": gave_way.turn}
+    assert send(hers, f"{url}run/", design=plain(OURS), **asked).status_code == 201
     run = Run.objects.get()
     script = [(one.at_us, one.action, one.args) for one in run.commands.all()]
     [note] = testing.play(LAB, 18_000_000, script, run.parameters, run.seed).notes("rehearsed")
-    assert f"Only {survey.limits.healthy.result.availability_percent:g} % " in note.fields["result"]
+    assert f"Only {gave_way.availability_percent:g} % " in note.fields["result"]
 
 
-@pytest.mark.full
-def test_a_design_above_the_budget_adds_a_point_that_stays_and_changes_no_pass(hers):
-    find_limits(hers)
-    url = drawn(hers, plain(configure(OURS, (Setting("database", "size", "large"),))), "shop-0")
-    hers.post(f"{url}judge/")
-    judge_all()
-    assert "A newer design of yours" in hers.get(LIMITS).text
-    find_limits(hers)
-    Judgement.objects.update(created_at=F("created_at") - timedelta(days=1))
-    judgements.expire()
-    page = hers.get(LIMITS).text
-    (_, newer), older = list_points(page)[:2]
-    assert int(newer) > library.briefs()["shop-0"].budget_dollars and older == ("earlier", "231")
-    assert "A cheaper one meets every scenario" in page
-    assert FirstPass.objects.get().drawing == plain(OURS)
+def test_the_best_of_each_figure_outlives_later_passes(measure, monkeypatch):
+    monkeypatch.setattr(surveys, "KEPT_MAX", 1)
+    measure(3, 100, 2)
+    measure(4, 280, 12)
+    measure(5, 9_000, 16)  # as a repair may cost
+    bill, load, _ = measure(6, 250, 10)
+    assert (bill.own, bill.best, bill.beats_ours) == ("$250", "$100", False)
+    assert (load.own, load.best, load.beats_ours) == ("10×", "12×", True)
 
 
-def test_it_shares_the_limits_of_the_judge_and_can_be_cancelled(hers, monkeypatch):
-    hers.post(LIMITS)
-    assert "Find the limits" in hers.post(LIMITS, {"cancel": "yes"}, follow=True).text
-    judge_all()
-    assert Judgement.objects.get().verdict == {}
-    monkeypatch.setattr(requests, "PER_HOUR_MAX", 1)
-    assert "which is the limit" in hers.post(LIMITS, follow=True).text
-    assert not Judgement.unfinished().exists()
+def test_the_limits_are_outside_the_quota_and_wait_for_verdicts(hers, url, monkeypatch):
+    monkeypatch.setattr(requests, "PER_HOUR_MAX", 2)
+    monkeypatch.setattr(requests, "OPEN_PER_USER_MAX", 1)
+    hers.post(f"{url}limits/")
+    assert "Position 1 in the queue" in hers.post(f"{url}judge/").text
+    Judgement.objects.filter(kind=Judgement.Kind.LIMITS).delete()
+    assert "<progress" in hers.post(f"{url}limits/").text
 
 
-def test_nobody_gets_limits_without_a_pass_or_watches_those_of_another(hers, as_user, bob, client):
-    find_limits(hers)
-    watch = f"{LIMITS}{Judgement.objects.get().pk}/watch/"
-    for stranger in (client, as_user(bob)):
-        for url in (LIMITS, watch):
-            assert stranger.post(url, {"day": "healthy"}).url == "/studio/briefs/shop-0/"
-    pass_brief(bob, "shop-0")
-    assert as_user(bob).post(watch, {"day": "healthy"}).status_code == 404
-    assert not list_points(as_user(bob).get(LIMITS).text)
-    assert Judgement.objects.count() == 1 and not Run.objects.exists()
-    assert as_user(bob).get("/studio/shop/bank/limits/").status_code == 404
+def test_nobody_gets_limits_without_a_pass_or_on_the_board_of_another(url, as_user, bob, client):
+    his = as_user(bob)
+    for stranger in (client, his):
+        assert stranger.post(f"{url}limits/").status_code == 404
+    assert not his.post(f"{drawn(his, plain(OURS), 'shop-0')}limits/").text.strip()
+    assert count_surveys() == 0
 
 
-def test_the_limits_are_closed_during_an_exam(hers, alice, monkeypatch):
-    find_limits(hers)
+def test_the_limits_are_closed_during_an_exam(hers, alice, url, measure, monkeypatch):
+    measure(3, 250, 10)
     monkeypatch.setattr("academy.studio.briefs.why_limited", lambda user, slug: "It is graded.")
-    watch = f"{LIMITS}{Judgement.objects.get().pk}/watch/"
-    assert hers.get(LIMITS).url == hers.post(watch, {"day": "healthy"}).url == "/studio/shop/"
-    assert surveys.find_latest(alice, plain(OURS)) is None
+    assert not hers.post(f"{url}limits/").text.strip()
+    assert surveys.find_latest(alice, FirstPass.objects.get().drawing) is None
+
+
+def test_the_former_page_leads_to_the_chapter(client):
+    assert client.get("/studio/shop/shop-0/limits/").url == "/studio/briefs/shop-0/"
+
+
+@pytest.mark.parametrize(
+    ("own", "challenge"),
+    [
+        ((200, 5, 2), "It ties with ours. Can you beat it?"),
+        ((190, 6, 2), "You beat our design: yours is cheaper and survives more load."),
+        ((210, 6, 2), "Yours survives more load, but ours is cheaper. Can you have both?"),
+        ((200, 5, 0), "Ours does better with a machine down. Can you match it?"),
+    ],
+)
+def test_a_pass_is_asked_to_beat_ours(own, challenge):
+    assert write_challenge(Figures(*own), Figures(200, 5, 2)) == challenge
 
 
 @pytest.mark.full

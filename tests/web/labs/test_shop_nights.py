@@ -133,7 +133,7 @@ def test_a_night_is_restored_explained_and_repaired(hers, alice, client, monkeyp
     assert "Cache runs on a single machine" in design and '"problems"' not in document
     assert f"${found.repair_dollars}" in hers.get("/studio/shop/").text
     monkeypatch.setattr(jobs, "find_limits", lambda *asked, **more: Limits(Margin(7), Margin(3)))
-    hers.post("/studio/shop/shop-6/limits/")
+    assert "Ours" not in hers.post(f"{board}limits/").text
     work_off("default")
     assert "About 7 times the peak" in hers.get("/studio/shop/").text
     hers.post("/path/end/share/", {"part": ["shop", "nights"]})
