@@ -122,6 +122,7 @@ def answer(request: HttpRequest, pk: uuid.UUID, slot: int) -> HttpResponse:
 def design(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     found = workspace.design
     page: dict[str, Any] = {"workspace": workspace, "design": found, "task": workspace.task}
+    page["is_practice"] = not workspace.is_marked
     if found.item:
         attempt = page["attempt"] = found.item.attempt
         endings.finalize(attempt.pk)
@@ -161,7 +162,7 @@ def judgement_context(workspace: Workspace) -> dict[str, Any]:
         "workspace": workspace,
         "judgement": found,
         "by_earlier_rules": is_earlier,
-        "unmarked": not workspace.is_marked,
+        "is_practice": not workspace.is_marked,
     }
 
 

@@ -29,7 +29,7 @@ def test_components_get_unique_ids_from_their_names():
     boxes = [replace(box, name=name) for box, name in zip(design.boxes, names, strict=False)]
     ids = own_shop.name_parts(replace(design, boxes=tuple(boxes), wires=()))
     assert [*ids.values()] == [
-        *(USERS, "users-2", "tea-b-shop", "tea-b-shop-2", "cache", "a-very-long-nam")
+        *(USERS, "users-2", "tea-b-shop", "tea-b-shop-2", "cache", "a-very-long-name")
     ]
 
 

@@ -84,7 +84,7 @@ def list_comparable(user: AnyUser, brief: Brief) -> list[Survey]:
 def ask(user: User, drawing: dict[str, Any], brief: Brief, cost_dollars: int) -> None:
     """Asks for the limits of a design that has passed, unless they are known or under way.
 
-    No quota applies, because the pass has counted. It replaces an unfinished request of the chapter.
+    No quota applies, because the pass has counted. It replaces an unfinished one of the chapter.
     """
     requests.lock_user(user.pk)
     found = find_request(user, drawing, brief)

@@ -44,7 +44,7 @@ def show_brief(context: Any, task: Task) -> dict[str, Any]:
     brief, each = task.brief.public(), task.brief.requests_each()
     return {
         "brief": brief,
-        "unmarked": context.get("unmarked"),
+        "is_practice": context.get("is_practice"),
         "has_scenarios": bool(task.brief.days),
         "facts": board.facts(brief),
         "scaling": board.scaling(brief),

@@ -65,6 +65,12 @@ function makeRoom(part) {
   part?.scrollIntoView({ block: "nearest" });
 }
 
+/** Where not all rows fit, the unfolded one is in view. */
+function showRows() {
+  makeRoom(judgement.querySelector(".design-days"));
+  judgement.querySelector(".design-miss:has([open])")?.scrollIntoView({ block: "nearest" });
+}
+
 /** Leaves the keyboard with a student who has gone on drawing. @param {HTMLElement} part */
 function present(part) {
   makeRoom(part);
@@ -142,7 +148,7 @@ async function showJudgement() {
   showPrediction();
   if (isCurrent && passed?.hidden === false && (isAwaited || wasFailing) && !work.hidden)
     present(passed);
-  else if (isAwaited) makeRoom(judgement.querySelector(".design-days"));
+  else if (isAwaited) showRows();
   isAwaited &&= Boolean(judgement.querySelector("[data-open]"));
   await customElements.whenDefined("studio-board");
   board.showVerdict(isCurrent ? verdict : null);
@@ -159,7 +165,11 @@ byId("limits")?.addEventListener("htmx:afterSwap", () => work.hidden || makeRoom
 board.addEventListener("play-started", (event) =>
   markPlaying(/** @type {CustomEvent} */ (event).detail.scenario),
 );
-board.addEventListener("play-ended", () => board.board?.stage?.isPlaying || markPlaying(""));
+board.addEventListener("play-ended", () => {
+  if (board.board?.stage?.isPlaying) return; // another run has stopped this one
+  markPlaying("");
+  if (!work.hidden && passed?.hidden !== false) showRows(); // a phone's sheet is back
+});
 board.addEventListener("run-measured", (event) =>
   estimate?.showRun(/** @type {CustomEvent} */ (event).detail),
 );
@@ -193,7 +203,7 @@ desk.addEventListener("click", (event) => {
   if (start === "own") byId("began-as-ours")?.remove();
   if (why) {
     showCauses();
-    makeRoom(judgement.querySelector(".design-days"));
+    showRows();
     byId(why).focus();
   }
 });

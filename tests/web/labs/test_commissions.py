@@ -1,6 +1,9 @@
 """A learner's own brief: it is dealt, passed, changed, adapted and written down."""
 
+import re
+
 import pytest
+from django.utils.html import strip_tags
 
 from academy.accounts import guests
 from academy.studio.clients import commissions
@@ -84,7 +87,9 @@ def test_a_commission_outlives_its_pool(hers, monkeypatch):
     assert hers.post(f"{url}change/", follow=True).status_code == 200
     commission = Commission.objects.get()
     assert commission.design.brief == commission.changed_brief
-    assert "Back to the client" in hers.get(f"{url}?workbench").text
+    assert not re.search(r"\bmarks?\b", strip_tags(hers.get(url).text.partition("<studio-board")[0]))
+    assert hers.get(url).context["board"]["zero_dollars"] is None
+    assert "Back to the board" in hers.get(f"{url}?workbench").text
 
 
 def test_a_stranger_gets_nothing_of_a_commission(as_user, alice, bob):

@@ -282,7 +282,7 @@ def test_a_verdict_of_an_earlier_judge_is_still_shown_with_its_mark(hers):
     hers.post(f"{url}judge/")
     Judgement.objects.update(state="done", conditions="earlier", verdict=EARLIER_VERDICT)
     page = hers.get(url).text
-    assert "judge has changed since" in page and "<dd>25 %</dd>" in page and "Watch the" not in page
+    assert "judge has changed since" in page and "<b>25 %</b>" in page and "Watch the" not in page
     assert "Last verdict: 25 %" in hers.get("/practice/briefs/").text
 
 
@@ -401,7 +401,7 @@ def test_what_failed_last_is_played_first_and_shown_at_once(hers, monkeypatch):
 
 def test_the_remedy_comes_on_request_and_leaves_the_verdict_alone(hers):
     url = drawn(hers, WEAK)
-    assert "for a verdict on this drawing first" in hers.post(f"{url}judge/", {"advise": 1}).text
+    assert "Test this drawing first" in hers.post(f"{url}judge/", {"advise": 1}).text
     hers.post(f"{url}judge/")
     judge_all()
     verdict, page = Judgement.objects.get().verdict, hers.get(url).text
@@ -424,9 +424,9 @@ def test_a_link_shows_the_verdict_while_it_is_that_of_the_drawing(hers, client):
     hers.post(f"{url}judge/")
     Judgement.objects.update(state="done", verdict=EARLIER_VERDICT)
     page = client.get(link).text
-    assert "<dd>25 %</dd>" in page and "Suggest a remedy" not in page
+    assert "<b>25 %</b>" in page and "Suggest a remedy" not in page
     send(hers, f"{url}save/", design=STRONG, revision=1)
-    assert "<dd>25 %</dd>" not in client.get(link).text
+    assert "<b>25 %</b>" not in client.get(link).text
 
 
 def test_a_remedy_in_ones_own_homework_asks_first(hers, taught, alice):

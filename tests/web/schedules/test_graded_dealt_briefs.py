@@ -175,7 +175,7 @@ def test_the_graded_board_connects_nothing_by_itself_as_in_practice(schedule, he
 
 def test_a_cause_that_repeats_the_finding_is_left_out():
     cause = "It has no follower."
-    day = {"title": "Crash", "name": "crash", "met": False, "text": cause, "cause": cause}
+    day = EARLIER_VERDICT["days"][0] | {"text": cause, "cause": cause}
     assert render_to_string("studio/parts/days.html", {"days": [day]}).count(cause) == 1
 
 
@@ -184,7 +184,7 @@ def test_a_pass_in_an_attempt_is_stored_nowhere_else(schedule, hers, monkeypatch
     _, url = begin(hers, schedule)
     hers.post(f"{url}judge/")
     work_off("default")
-    assert "<dd>100 %</dd>" in hers.get(url).text and not FirstPass.objects.exists()
+    assert "<b>100 %</b>" in hers.get(url).text and not FirstPass.objects.exists()
 
 
 def test_a_student_learns_only_the_seed_of_a_missed_run(schedule, hers, alice, judged):
@@ -327,7 +327,7 @@ def test_an_exam_in_a_room_tests_what_it_marks_and_leaves_assignments_alone(
     hers.post(f"{url}judge/")
     work_off("default")
     assert hers.get(url).context["task"].brief == read_brief(item)
-    assert "<dd>30 %</dd>" in hers.get(url).text
+    assert "<b>30 %</b>" in hers.get(url).text
     fields = {"submit_key": item.attempt.submit_key, "sure": "1"}
     hers.post(f"/attempts/{item.attempt_id}/submit/", fields)  # from the device in the room
     for queue in ("grading", "default", "grading"):
