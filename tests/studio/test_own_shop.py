@@ -6,6 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from academy.oncall import forms, service_map
+from academy.studio.diagrams import lay_out
 from labs.engine.errors import ParameterError
 from labs.studio import library
 from labs.studio.incidents import judge, own_shop, telemetry
@@ -25,12 +26,17 @@ def make_plan(slug, *trouble, mitigation=()):
 
 def test_components_get_unique_ids_from_their_names():
     design = read_solution("shop-6").design
-    names = ["Everybody", "Users", "Tea <b>shop", "Tea b shop", "茶", "A very long name indeed"]
+    names = ["Everybody", "Users", "Tea <b>shop", "Tea b shop", "茶", "Autoscaled fleet abroad"]
     boxes = [replace(box, name=name) for box, name in zip(design.boxes, names, strict=False)]
     ids = own_shop.name_parts(replace(design, boxes=tuple(boxes), wires=()))
     assert [*ids.values()] == [
-        *(USERS, "users-2", "tea-b-shop", "tea-b-shop-2", "cache", "a-very-long-name")
+        *(USERS, "users-2", "tea-b-shop", "tea-b-shop-2", "cache", "autoscaled-fleet")
     ]
+
+
+def test_the_still_diagram_counts_the_leader_as_a_replica():
+    design = configure(read_solution("shop-6").design, (Setting("database", "replicas", 2),))
+    assert any("3 replicas" in box["detail"] for box in lay_out(design)["boxes"])
 
 
 def test_a_late_answer_is_an_error_and_a_cache_beside_the_database_has_misses():

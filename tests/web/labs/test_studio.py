@@ -277,6 +277,21 @@ def test_a_missed_day_is_watched_as_the_judge_ran_it(hers):
     assert f"Only {day['availability_percent']:g} % " in result.fields["result"]
 
 
+def test_the_board_plays_a_hidden_scenario_only_for_the_student_who_missed_it(hers, client):
+    url = drawn(hers, WEAK)
+    link = re.search(r"/studio/shared/[^/]+/", hers.post(f"{url}share/").text)[0]
+
+    def play_parade(asker, address):
+        return send(asker, f"{address}run/", design=WEAK, scenario="parade")
+
+    hers.post(f"{url}judge/")
+    assert play_parade(hers, url).status_code == 400
+    missed = EARLIER_VERDICT["days"][0] | {"cause": "Shop was overloaded."}
+    Judgement.objects.update(state="done", verdict=EARLIER_VERDICT | {"days": [missed]})
+    assert play_parade(client, link).status_code == 400
+    assert play_parade(hers, url).json()["title"] == SECRET
+
+
 def test_a_verdict_of_an_earlier_judge_is_still_shown_with_its_mark(hers):
     url = drawn(hers, WEAK)
     hers.post(f"{url}judge/")
