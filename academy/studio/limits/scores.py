@@ -22,7 +22,7 @@ class Score(NamedTuple):
     beats_ours: bool
 
 
-LABELS = ("Monthly bill", "Times the peak it survives", "With a machine down")
+LABELS = ("Monthly bill", "Load it survives", "Any machine down")
 MERITS = ("is cheaper", "survives more load", "does better with a machine down")
 
 

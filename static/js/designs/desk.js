@@ -33,6 +33,7 @@ let predicted = decodeURIComponent(choice);
 /** @type {ScenarioResult[]} Of the verdict on the design as it is. */
 let results = [];
 let trouble = work.dataset.trouble || "ordinary"; // what a test plays
+const chosen = new Set(); // the sections that the student has opened or closed
 let playing = "";
 let isAwaited = false; // the verdict of a test
 
@@ -61,7 +62,8 @@ function makeRoom(part) {
   const rows = /** @type {Element} */ (judgement.querySelector(".design-days"));
   const folds = passed?.hidden === false ? "[data-folds], #task" : "[data-folds]";
   for (const section of column.querySelectorAll(folds))
-    if (findBottom(rows) + column.scrollTop > findBottom(column)) section.removeAttribute("open");
+    if (findBottom(rows) + column.scrollTop > findBottom(column) && !chosen.has(section))
+      section.removeAttribute("open");
   part?.scrollIntoView({ block: "nearest" });
 }
 
@@ -195,7 +197,9 @@ byId("ask-judge")?.addEventListener("htmx:beforeRequest", () => {
   if (isCalm) play(trouble);
 });
 desk.addEventListener("click", (event) => {
-  const pressed = /** @type {Element} */ (event.target).closest("button");
+  const target = /** @type {Element} */ (event.target);
+  chosen.add(target.closest("summary")?.parentElement);
+  const pressed = target.closest("button");
   const { play: scenario, seed, turn, start, billed, why } = pressed?.dataset ?? {};
   if (scenario) play(scenario, seed ? { seed: Number(seed), turn: Number(turn) } : undefined);
   if (billed) board.select(billed);
