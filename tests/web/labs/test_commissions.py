@@ -87,7 +87,9 @@ def test_a_commission_outlives_its_pool(hers, monkeypatch):
     assert hers.post(f"{url}change/", follow=True).status_code == 200
     commission = Commission.objects.get()
     assert commission.design.brief == commission.changed_brief
-    assert not re.search(r"\bmarks?\b", strip_tags(hers.get(url).text.partition("<studio-board")[0]))
+    assert not re.search(
+        r"\bmarks?\b", strip_tags(hers.get(url).text.partition("<studio-board")[0])
+    )
     assert hers.get(url).context["board"]["zero_dollars"] is None
     assert "Back to the board" in hers.get(f"{url}?workbench").text
 
