@@ -12,6 +12,7 @@ const ZOOM_MAX = 1.3;
 const ZOOM_MIN = 0.42; // a frame that is too low for it scrolls
 const FAR_ZOOM = 0.5; // below it, a box shows only its name and its interior
 const AROUND_PX = 170; // of the window's height, for the bars above and below the drawing
+const FRAME_RATIO_MAX = 0.8; // of height to width, because an upright screen also holds the sheet
 const COLUMNS = [3, 4, 5, 6];
 const GAIN_MIN = 1.06; // in size, for which a drawing leaves its usual number of columns
 
@@ -24,7 +25,7 @@ function measureDrawing({ boxes, witnesses }) {
  * The layout in which a design is largest within this room.
  * @param {any} palette @param {any} design @param {{w: number, h: number}} room
  */
-export function arrangeWithin(palette, design, room) {
+function arrangeWithin(palette, design, room) {
   const usual = countColumns(room.w);
   const findZoom = (/** @type {any} */ arranged) => {
     const { w, h } = measureDrawing(arranged);
@@ -67,7 +68,9 @@ export class CalmViewport extends Viewport {
 
   /** It follows the window and not the frame, so the boxes keep their places when a sheet opens. */
   get roomHeight() {
-    return this.isFramed || this.isPlaying ? innerHeight - AROUND_PX : Infinity;
+    const window_px = innerHeight - AROUND_PX;
+    if (this.isFramed) return Math.min(window_px, FRAME_RATIO_MAX * this.view.w);
+    return this.isPlaying ? window_px : Infinity;
   }
 
   get design() {
