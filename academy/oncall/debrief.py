@@ -11,6 +11,7 @@ from academy.oncall.models import Night, Shift
 from academy.oncall.nights.repairs import is_final
 from labs.catalog.studio.design import read, read_design
 from labs.studio.incidents import alerts, judge
+from labs.studio.incidents.actions import ARRIVAL
 from labs.studio.incidents.files import ShopNight, Variant
 from labs.studio.search.faults import KINDS, describe_load
 
@@ -121,15 +122,17 @@ def build(shift: Shift, query: Any) -> dict[str, Any]:
     errors = {name: series["errors"] for name, series in shift.replays.items()}
     low = max(0, 90 - max(map(max, (restoration["errors"], *errors.values()))) // 10 * 10)
     if isinstance(shift.plan, ShopNight):
-        page = explain_shop_night(Night.objects.get(shift=shift), shift.plan, errors, low)
+        page = explain_shop_night(shift, shift.plan, errors, low)
+        nobody, yours = map(describe_failures, (shift.replays["happened"], restoration))
     else:
+        nobody = yours = ""
         page = explain_post_mortem(shift, errors, low)
     form = AlertForm(query, shift.replays["happened"])
     has_alert = form.is_valid() and not shift.plan.is_introductory
     return page | {
         "replays": [
-            draw_replay("If nobody had acted", errors["happened"], low),
-            draw_replay("Your night", restoration["errors"], low),
+            draw_replay("If nobody had acted", errors["happened"], low, nobody),
+            draw_replay("Your night", restoration["errors"], low, yours),
             *page["replays"],
         ],
         "restoration": restoration,
@@ -138,12 +141,32 @@ def build(shift: Shift, query: Any) -> dict[str, Any]:
     }
 
 
+def count_failures(night: judge.Replay) -> int | None:
+    """After the student took over. None for a shift that was judged without this count."""
+    if "requests" not in night:
+        return None
+    minutes = zip(night["requests"][ARRIVAL:], night["errors"][ARRIVAL:], strict=True)
+    return sum(requests * percent for requests, percent in minutes) // 100
+
+
+def describe_failures(night: judge.Replay) -> str:
+    """Nights differ in length, so it names the time that it counts."""
+    if (failed := count_failures(night)) is None:
+        return ""
+    errors = night["errors"][ARRIVAL:]
+    return (
+        f"About {failed:,} requests failed in the {len(errors)} minutes after you took over, and "
+        f"{max(errors)} % in the worst minute."
+    )
+
+
 def explain_shop_night(
-    night: Night, plan: ShopNight, errors: dict[str, list[int]], low: int
+    shift: Shift, plan: ShopNight, errors: dict[str, list[int]], low: int
 ) -> dict[str, Any]:
+    night, ours = Night.objects.get(shift=shift), shift.replays["mitigated"]
     found = night.found
     titles = {"no fault": "Without the fault", "no rush": "Without the rush"}
-    mitigation = describe_settings(plan.mitigation, plan.design)
+    mitigation = f"{describe_failures(ours)} {describe_settings(plan.mitigation, plan.design)}"
     struck = (box.title for box in read_design(night.drawing).boxes if box.id == found.struck)
     return {
         "replays": [
@@ -151,6 +174,8 @@ def explain_shop_night(
             draw_replay("With our mitigation", errors["mitigated"], low, mitigation),
         ],
         "night": night,
+        "failed": count_failures(shift.verdict["restoration"]),
+        "our_failed": count_failures(ours),
         "can_repair": not is_final(night),
         "kind": KINDS[found.kind],
         "struck": next(struck, ""),

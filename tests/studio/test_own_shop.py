@@ -5,7 +5,7 @@ from itertools import combinations
 import pytest
 from msgspec.structs import replace
 
-from academy.oncall import forms, service_map
+from academy.oncall import debrief, forms, service_map
 from academy.studio.diagrams import lay_out
 from labs.engine.errors import ParameterError
 from labs.studio import library
@@ -112,6 +112,17 @@ def test_a_restart_does_what_the_hint_says(fault, is_cured):
     plan = make_plan("shop-6", Command(8, fault[0], fault[1] | {"node": ["shop.1", "shop.2"]}))
     restart = Action(what="restart", of="shop")
     assert own_shop.judge_restoration(plan, [restart])["restored"] == is_cured
+
+
+def test_a_restart_that_does_harm_shows_in_the_failed_requests():
+    crash = Command(8, "crash", {"node": ["workers.1"]})
+    plan = make_plan("shop-6", crash, mitigation=(Setting("workers", "machines", 2),))
+    cure, wait = own_shop.mitigate(plan), Action(what="wait")
+    restart = Action(what="restart", of="shop")
+    idle, harmful = (own_shop.judge_restoration(plan, (one, *cure)) for one in (wait, restart))
+    assert debrief.count_failures(harmful) > debrief.count_failures(idle) + 10
+    assert f"{max(harmful['errors'])} % in the worst minute" in debrief.describe_failures(harmful)
+    assert debrief.describe_failures({"errors": idle["errors"]}) == "", "as it was once stored"
 
 
 @pytest.mark.parametrize("slug", LATER)

@@ -14,7 +14,7 @@ from academy.accounts.guests import ensure_user
 from academy.oncall import shifts
 from academy.oncall.models import Night, Shift
 from academy.oncall.nights import records, repairs, searches
-from academy.oncall.nights.histories import read_history
+from academy.oncall.nights.histories import History, read_history
 from academy.site.refusals import Refused
 from academy.studio import board
 from academy.studio.models import SENTENCE_MAX
@@ -113,8 +113,17 @@ def render_repair(request: HttpRequest, night: Night, more: dict[str, Any]) -> H
         "starts": {"own": night.drawing, "passed": night.repair or None},
         "mitigation": describe_other_mitigation(night),
         "sentence_max": SENTENCE_MAX,
+        "sequel": describe_sequel(read_history(request.user), night),
     }
     return render(request, "oncall/nights/repair.html", judgement_context(workspace) | page | more)
+
+
+def describe_sequel(history: History, night: Night) -> str:
+    """Where the next night begins, once this one is repaired."""
+    series = history.find_series()
+    if night in series.nights:
+        return "The next night begins from this design."
+    return f"The next night begins from your design of chapter {series.chapter.number} instead."
 
 
 def describe_other_mitigation(night: Night) -> list[str]:

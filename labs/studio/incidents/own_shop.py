@@ -143,6 +143,7 @@ def judge_restoration(plan: ShopNight, actions: Sequence[Action]) -> dict[str, A
         "restored": not judge.is_outage({"errors": errors}),
         "bad": sum(percent >= judge.OUTAGE_PERCENT for percent in errors[ARRIVAL:]),
         "errors": errors,
+        "requests": night.signals[USERS]["requests"],
     }
 
 

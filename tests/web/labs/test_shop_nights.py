@@ -116,6 +116,9 @@ def test_a_night_is_restored_explained_and_repaired(hers, alice, client, monkeyp
     work_off("default")
     debrief = hers.get(url, {"signal": "age", "threshold": 1, "window": 1}).text
     assert all(one in debrief for one in ("You survived", KINDS[found.kind].story, "Detected"))
+    assert (
+        debrief.count("minutes after you took over, and") == 3 and "with our mitigation." in debrief
+    )
     assert hers.post(f"{url}watch/").url.startswith("/runs/")
     assert not is_step_done(alice)
 
@@ -211,6 +214,15 @@ def test_a_later_pass_begins_a_new_series(hers, alice):
     later = plain(read_solution("shop-7").design)
     pass_brief(alice, "shop-7", drawing=later)
     assert read_history(alice).find_series().drawing == later
+
+
+def test_a_repair_says_truly_where_the_next_night_begins(hers, alice):
+    night = search(hers)
+    skip_to_debrief(night)
+    url = f"{night.shift.get_absolute_url()}repair/"
+    assert "begins from this design" in hers.get(url).text
+    pass_brief(alice, "shop-7", drawing=plain(read_solution("shop-7").design))
+    assert "begins from your design of chapter 8 instead" in hers.get(url).text
 
 
 @pytest.mark.full
