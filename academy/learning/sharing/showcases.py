@@ -20,7 +20,7 @@ from academy.oncall.nights.records import Standing, describe_standing, find_repa
 from academy.studio import briefs
 from academy.studio.chapters import shops
 from academy.studio.diagrams import lay_out
-from academy.studio.models import FirstPass
+from academy.studio.models import Decision, FirstPass
 from labs.catalog.studio.design import read_design
 from labs.studio.shop import list_chapters
 from labs.users import AnyUser
@@ -96,7 +96,7 @@ def gather_work(path: Path) -> Showcase:
         decisions={
             one.brief.slug: text
             for one in shop
-            if one.decision and (text := f"{one.decision.choice}\n{one.decision.cost}".strip())
+            if one.decision and (text := describe_decision(one.decision))
         },
         designs=[designs.describe_design(passed) for passed in others.order_by("passed_at")],
         exercises=[
@@ -108,6 +108,11 @@ def gather_work(path: Path) -> Showcase:
         nights=standing if standing and (standing.survived or standing.margin) else None,
     )
     return withhold(work, user)
+
+
+def describe_decision(decision: Decision) -> str:
+    rejected = decision.rejected and f"Rejected: {decision.rejected}"
+    return "\n".join(filter(None, (decision.choice, decision.cost, rejected)))
 
 
 def list_slugs() -> list[str]:

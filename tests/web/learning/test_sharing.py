@@ -5,6 +5,7 @@ from django.test import Client
 
 from academy.exercises.models import Achievement
 from academy.learning.models import SharedReport
+from academy.oncall.nights.records import Standing
 from academy.studio.models import Decision, FirstPass
 from labs.catalog.studio.design import plain
 from labs.models import Run
@@ -33,7 +34,9 @@ def share(client, *parts, name=""):
 @pytest.fixture
 def hers(as_user, alice):
     pass_chapter(alice, 0)
-    Decision.objects.create(user=alice, slug="shop-0", choice="<u>Two machines.", cost="Money.")
+    Decision.objects.create(
+        user=alice, slug="shop-0", choice="<u>Two machines.", rejected="A big one.", cost="Money."
+    )
     Achievement.objects.create(user=alice, slug="broadcast", kind="holds", tier="Silver")
     Achievement.objects.create(user=alice, slug="lock", kind="broken")
     return as_user(alice)
@@ -58,8 +61,17 @@ def test_a_link_shows_a_copy_of_the_chosen_parts_without_a_final(hers, alice):
     assert share(hers, "shop", "decisions", "exercises") == link
     shared = Client().get(link)
     assert "Crowd 1" in shared.text and "&lt;u&gt;Two machines." in shared.text
+    assert "Rejected: A big one." in shared.text
     assert [one.tier for one in shared.context["showcase"].exercises] == ["Silver"]
     assert hers.get(CHOICES).text.count(" checked>") == 3
+
+
+def test_a_margin_alone_claims_no_night(hers, monkeypatch):
+    standing = Standing(slug="shop-0", survived=[], margin="about 3 times the peak", cost_dollars=9)
+    monkeypatch.setattr("academy.learning.sharing.showcases.describe_standing", lambda _: standing)
+    page = Client().get(share(hers, "nights")).text
+    assert "about 3 times the peak" in page
+    assert not any(claim in page for claim in ("On call for", "paged", "0 nights"))
 
 
 def test_another_design_is_shown_without_its_hidden_scenarios(hers, alice, monkeypatch):
