@@ -47,13 +47,18 @@ export function countHarmed(harm = "") {
   return Math.max(0, ...counts);
 }
 
+/** @param {string} harm */
+export function dropCounts(harm) {
+  return harm.replaceAll(/\d[\d,]* customers? (was|were)/g, "Customers were");
+}
+
 /** @param {Customers} customers */
 export function describeCustomers({ served, waiting, failed, harmed }) {
   const all = served + waiting + failed;
   /** @param {number} count */
   const share = (count) => `${Math.max(1, Math.round((100 * count) / all))} %`;
   const troubles = [
-    harmed && `${harmed} harmed`,
+    harmed && "some are harmed",
     failed && `${share(failed)} get an error`,
     waiting && `${share(waiting)} wait`,
   ];

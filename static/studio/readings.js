@@ -9,6 +9,9 @@ import { partOf } from "./parts.js";
 export const HOT_PERCENT = 85;
 const COMBINE = { sum, mean, max: (values) => Math.max(...values) };
 const NO_MACHINE = ["spare", "autoscaler"];
+const REPLICAS = ["database", "replica"];
+// A run says this of any shard without a leader, also if no replica is left to be elected.
+const ELECTION = "Customers are turned away until a majority elects a leader.";
 const NUMBER = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const SHORT = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
 
@@ -34,10 +37,13 @@ export function readingsOf(palette, nodes, flows, ended = { ok: 0, failed: 0 }) 
   const rates = together(flows, (...ends) => ends.map(boxIdOf));
   const { harm = "", harm_at = "" } = crowds.find((crowd) => crowd.harm) ?? {};
   for (const [id, reading] of boxes) reading.harms = harm_at.split(" ").includes(id);
+  const hasReplica = present.some(
+    ({ status, state }) => status === "up" && REPLICAS.includes(state.role),
+  );
   return {
     boxes,
     customers: countCustomers(ended, crowds),
-    harm,
+    harm: hasReplica ? harm : harm.replace(ELECTION, "").trim(),
     flows: new Map(rates.map((rate) => [`${rate.src} ${rate.dst}`, rate])),
     cost: sum(paid.map(([, { cost }]) => cost)),
     dearest: paid[0]?.[0],

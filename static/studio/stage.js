@@ -3,7 +3,7 @@
 // until the drawing changes.
 import { el, setText, svg } from "../player/dom.js";
 import { button } from "./buttons.js";
-import { countHarmed } from "./customers.js";
+import { countHarmed, dropCounts } from "./customers.js";
 import { narrate } from "./description.js";
 import { drawCustomer } from "./interiors.js";
 import { figure } from "./readings.js";
@@ -26,7 +26,7 @@ const LUCKY = "This run was lucky. The judge found another in which the design f
 function describeResult({ met, slow, failed, harm }) {
   if (met)
     return `The design survived.${slow + failed ? " It stayed within what this scenario allows." : ""}`;
-  if (countHarmed(harm)) return `The design failed. ${harm}`;
+  if (countHarmed(harm)) return `The design failed. ${dropCounts(harm)}`;
   if (!slow && !failed) return "The design failed. The verdict says why.";
   return `The design failed. Too many customers ${slow > failed ? "had to wait" : "got an error"}.`;
 }
@@ -153,7 +153,7 @@ export class Stage {
   }
 
   /**
-   * How the finished run ended. The percentages are left to the verdict, which has those of the
+   * How the finished run ended. The numbers are left to the verdict, which has those of the
    * worst of several runs, and which has the last word on a run that survived.
    */
   get result() {

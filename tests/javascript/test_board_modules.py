@@ -156,6 +156,23 @@ def test_a_machine_that_is_down_counts_for_the_cost_and_not_for_the_load(js: Scr
     """) == ["shop", 170, 60, ["8/s fail: queue full", "1 of 3 down"]]
 
 
+def test_no_election_is_promised_without_a_replica(js: Script) -> None:
+    harm = "Customers are turned away until a majority elects a leader."
+    assert js(f"""
+      const crowd = {{ status: "up", state: {{ box: "people", role: "people", harm: "{harm}" }} }};
+      return ["up", "down"].map((status) => readings.readingsOf(palette, [
+        crowd, {{ status, state: {{ box: "database", role: "replica" }} }},
+      ], []).harm);
+    """) == [harm, ""]
+
+
+def test_what_stays_after_a_run_leaves_the_count_of_the_harmed_to_the_verdict(js: Script) -> None:
+    assert js("""
+      return [customers.dropCounts("3 customers were charged twice."),
+        customers.describeCustomers({ served: 9, waiting: 0, failed: 0, harmed: 3 })];
+    """) == ["Customers were charged twice.", "some are harmed"]
+
+
 def test_lasting_trouble_is_announced_once_and_a_blip_never(js: Script) -> None:
     assert js("""
       const watch = new description.SymptomWatch();
