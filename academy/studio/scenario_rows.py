@@ -43,7 +43,8 @@ def describe_scenario(brief: Brief, scenario: Scenario) -> Row:
 def summarise_result(result: Row) -> str:
     """The number that missed its objective, or the p99 of a scenario that is met."""
     if result["availability_percent"] < result["availability_percent_min"]:
-        return f"{result['availability_percent']:g} % served"
+        kind = f" of “{result['worst_kind']}”" if result.get("worst_kind") else ""
+        return f"{result['availability_percent']:g} %{kind} served"
     if result["met"] or result["p99_ms"] > result["p99_ms_max"]:
         return f"p99 {result['p99_ms']:,} ms"
     counts = ((result["lost_writes"], "lost"), (result["late_jobs"], "late"))

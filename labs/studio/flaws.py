@@ -87,7 +87,12 @@ def _idle(design: Design, wiring: Wiring) -> Iterator[Problem]:
     reached = {wiring.origin(component).id for component, _ in visits}
     keeping = {component.id for component, task in visits if cache_ttl_s(component, task)}
     for one in wiring.components.values():
-        if wiring.origin(one).id not in reached:
+        if one.id not in reached and _has_nothing_to_keep(wiring, one):
+            text = (
+                f"The brief needs every read of the data to be exact, so {one.title} cannot help."
+            )
+            yield removal(one, text)
+        elif wiring.origin(one).id not in reached:
             if problem := _find_missing_wire(design, wiring, one):
                 yield problem
                 continue
@@ -97,6 +102,14 @@ def _idle(design: Design, wiring: Wiring) -> Iterator[Problem]:
             yield _connection(design, wiring, one, text)
         elif one.role in ("cache", "cdn") and one.id not in keeping:
             yield removal(one, f"The brief lets {one.title} keep none of the answers that pass it.")
+
+
+def _has_nothing_to_keep(wiring: Wiring, cache: Component) -> bool:
+    """Whether it is a cache behind a service, and nothing that a service asks for may be stale."""
+    wires = (wire for some in wiring.out.values() for wire in some if wire.target == cache.id)
+    is_behind = all(wiring.components[wire.source].part in SERVICES for wire in wires)
+    may_be_stale = any(task.need and task.kind.stale_s for task in wiring.tasks)
+    return cache.role == "cache" and is_behind and not (may_be_stale or wiring.out[cache.id])
 
 
 def _find_missing_wire(design: Design, wiring: Wiring, service: Component) -> Problem | None:

@@ -1,11 +1,11 @@
 """The judge plays every scenario of a brief under each seed, and marks the design.
 
 The worst run of a scenario counts. The mark is the share for the objectives times the share for the
-cost. A missed scenario is played again with possible remedies, which shows which suspect is its
-cause. What to do about it is for `advisor` to say.
+cost. A missed scenario is played again with possible remedies, and a suspect is named as its
+cause only if its remedy saves that run. What to do about it is for `advisor` to say.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice
 from typing import Any
@@ -22,7 +22,7 @@ from labs.catalog.studio.wiring import Wiring
 from labs.parts.pricing import MONTH_HOURS
 from labs.studio import explanations
 from labs.studio.problems import problems
-from labs.studio.repairs import list_repairs
+from labs.studio.repairs import Repair, list_repairs
 from labs.studio.savings import list_trims
 from labs.studio.scenario_run import ScenarioRun
 from labs.studio.trials import Trials
@@ -40,6 +40,7 @@ STRICT_RULE = (
     f"{OVERSPEND_PERCENT_MAX} % over."
 )
 REMEDIES_MAX = 4  # so many are tried for a missed scenario
+UNPROVEN = "No single cause was proven."
 WITHOUT_CACHE_ASIDE = "It does better with cache-aside turned off, so those runs counted."
 SURGES = "spikes and floods"  # an item of a bill
 
@@ -105,6 +106,38 @@ def as_judged(design: Design) -> Design:
         for one in design.boxes
     )
     return replace(design, boxes=tuple(components))
+
+
+def explain_run(
+    trials: Trials, design: Design, scenario: Scenario, run: ScenarioRun, reruns: int = REMEDIES_MAX
+) -> ScenarioResult:
+    """A missed run gets the first suspect whose remedy saves it, or else its measurements."""
+    if run.result.met or run.result.cause:  # an incident that struck nothing needs no proof
+        return run.result
+    repairs = _choose_tests(list_repairs(design, trials.brief, run))
+    for suspect, repaired in islice(repairs, reruns):
+        if _is_saved(trials, repaired, scenario, run.result):
+            return replace(
+                run.result, cause=suspect.text, symptom=suspect.symptom, culprit=suspect.culprit
+            )
+    return replace(run.result, cause=f"{UNPROVEN} {run.measured}")
+
+
+def _choose_tests(repairs: Iterable[Repair]) -> Iterator[Repair]:
+    """One suspect must not use up the reruns, so each begins with its first and last remedy."""
+    by_cause: dict[str, list[Repair]] = {}
+    for repair in repairs:
+        by_cause.setdefault(repair.suspect.text, []).append(repair)
+    for first, *later in by_cause.values():
+        yield from (first, *later[-1:])
+    for same in by_cause.values():
+        yield from same[1:-1]
+
+
+def _is_saved(trials: Trials, design: Design, scenario: Scenario, missed: ScenarioResult) -> bool:
+    """Whether another design meets the objectives in the same run."""
+    text = f"Why was “{missed.title}” missed?"
+    return trials.play(text, design, scenario, missed.turn).result.met
 
 
 def _rank(run: ScenarioRun) -> tuple[int, float, int]:
@@ -178,7 +211,8 @@ class _Judge:
             trials.done += 1
             worst = min(runs, key=_rank)
             trials.days = ended if worst.result.met else (*ended, worst.result)
-        result = worst.result if worst.result.met else self.with_cause(scenario, worst)
+        reruns = REMEDIES_MAX if self.explain else 0
+        result = explain_run(trials, self.design, scenario, worst, reruns)
         trials.days = (*ended, result)
         self.runs += runs
         meters = worst.components.items()
@@ -188,24 +222,9 @@ class _Judge:
     def is_saved_by(self, design: Design) -> bool:
         """Whether this other design passes the worst run of each missed scenario."""
         return all(
-            self.replay(design, scenario, result)
+            _is_saved(self.trials, design, scenario, result)
             for scenario, result in zip(self.scenarios, self.results, strict=True)
             if not result.met
-        )
-
-    def replay(self, design: Design, scenario: Scenario, missed: ScenarioResult) -> bool:
-        """Whether another design meets the objectives in the same run."""
-        text = f"Why was “{missed.title}” missed?"
-        return self.trials.play(text, design, scenario, missed.turn).result.met
-
-    def with_cause(self, scenario: Scenario, missed: ScenarioRun) -> ScenarioResult:
-        """Names the first suspect whose remedy saves the same run, or else the likeliest."""
-        repairs = list_repairs(self.design, self.brief, missed)
-        tried = islice(repairs, REMEDIES_MAX if self.explain else 0)
-        proven = (one.suspect for one in tried if self.replay(one.design, scenario, missed.result))
-        suspect = next(proven, missed.suspects[0])
-        return replace(
-            missed.result, cause=suspect.text, symptom=suspect.symptom, culprit=suspect.culprit
         )
 
     def mean_bill(self, scenario: Scenario, id: str) -> dict[str, int]:

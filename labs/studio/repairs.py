@@ -30,12 +30,13 @@ class Repair(NamedTuple):
 def list_repairs(design: Design, brief: Brief, missed: ScenarioRun) -> Iterator[Repair]:
     """The likeliest first. Each is a different design that can work and uses only what is open."""
     seen: list[list[str]] = [[]]
-    for suspect in (suspect for suspect in missed.suspects if suspect.remedy):
+    for suspect in missed.suspects:
         try:
             repaired = changed(design, suspect.change)
         except ParameterError:  # it has too many components or wires
             continue
-        if brief.objectives.no_duplicates and _list_new_retries(design, repaired):
+        may_repeat = _list_new_retries(design, repaired) or _adds_queue(design, repaired)
+        if brief.objectives.no_duplicates and may_repeat:
             repaired = changed(repaired, add_key(repaired))
         # A closed setting goes back to its default, and a closed part stays, so that it blocks.
         for locked in list(find_locked(repaired, brief)):
@@ -50,6 +51,11 @@ def list_repairs(design: Design, brief: Brief, missed: ScenarioRun) -> Iterator[
 def _list_new_retries(before: Design, design: Design) -> list[Wire]:
     attempts = {wire.id: wire["attempts"] for wire in before.wires}
     return [wire for wire in design.wires if wire["attempts"] > attempts.get(wire.id, 1)]
+
+
+def _adds_queue(before: Design, design: Design) -> bool:
+    ids = {one.id for one in before.boxes}
+    return any(one.role == "queue" and one.id not in ids for one in design.boxes)
 
 
 def _retry_in_one_layer(before: Design, design: Design, brief: Brief) -> Design:

@@ -8,19 +8,21 @@ from msgspec.structs import asdict
 
 from labs.catalog.studio import LAB, board
 from labs.catalog.studio.brief import ORDINARY, Brief, Scenario
-from labs.catalog.studio.design import Design
+from labs.catalog.studio.design import Design, read
 from labs.catalog.studio.harm import Harm
 from labs.catalog.studio.invariants import list_newest_leaders
 from labs.catalog.studio.load_generator import CLIENT_TIMEOUT_US, LoadGenerator
 from labs.catalog.studio.meter import LOOKS_PER_S, month_bill
 from labs.catalog.studio.scenarios import begin, list_unstruck, nodes
 from labs.catalog.studio.server import StudioServer
-from labs.catalog.studio.stats import ScenarioStats
+from labs.catalog.studio.stats import INCOMPLETE, ScenarioStats
 from labs.catalog.studio.stores import Queue
 from labs.engine import limits
+from labs.engine.faults import words
 from labs.engine.simulation import Simulation
 from labs.parts.servers.server import LOOK_US
 from labs.studio.causes import Evidence, Suspect, suspects
+from labs.studio.causes.measurements import describe_measurements
 from labs.studio.verdict import ScenarioResult
 
 STEPS_MAX = 1_500_000  # messages and timers of one run
@@ -32,12 +34,13 @@ PEAK_LOOKS = (
 class ScenarioRun(msgspec.Struct, frozen=True):
     """`components`: id -> the meters and totals of its servers, summed when the scenario
     ended, and the `peak_percent` of its busiest server.
-    `suspects`: of a missed scenario, the likeliest first.
+    `suspects`: of a missed scenario, the likeliest first. `measured`: what such a run showed.
     """
 
     result: ScenarioResult
     components: dict[str, dict[str, int]]
     suspects: tuple[Suspect, ...] = ()
+    measured: str = ""
 
 
 class _CountingSimulation(Simulation):
@@ -71,8 +74,9 @@ def play(design: Design, brief: Brief, scenario: Scenario, seed: int, turn: int 
     result = _result(simulation, turn, whole, lost)
     if result.met:
         return ScenarioRun(result, components)
-    evidence = Evidence(design, servers, simulation.stats, result, Harm.measure(simulation))
-    return ScenarioRun(result, components, suspects(evidence))
+    peaks = {id: meter["peak_percent"] for id, meter in components.items()}
+    evidence = Evidence(design, servers, simulation.stats, result, Harm.measure(simulation), peaks)
+    return ScenarioRun(result, components, suspects(evidence), describe_measurements(evidence))
 
 
 def _run(simulation: Simulation, through_us: int) -> bool:
@@ -122,6 +126,7 @@ def _result(
     late = sum(queue.late(limits.RUN_US_MAX) for queue in nodes(simulation, Queue))
     missed = [] if whole else ["The run was stopped, because the design sent too many messages."]
     missed += anomalies + stats.missed(lost, late, with_reason=False)
+    missed += _explain_incomplete(stats, read(simulation.parameters["brief"], Brief))
     unstruck = list_unstruck(scenario, [one.config for one in nodes(simulation, StudioServer)])
     missed += unstruck
     is_harmful = not whole or late or anomalies or (lost and stats.objectives.no_lost_writes)
@@ -139,6 +144,17 @@ def _result(
         lost_writes=lost,
         late_jobs=late,
         anomalies=len(anomalies),
+        worst_kind=stats.availability()[1],
         turn=turn,
+        cause=" ".join(unstruck),
         credit_percent=credit if missed else 100,
     )
+
+
+def _explain_incomplete(stats: ScenarioStats, brief: Brief) -> list[str]:
+    """A fallback answers the user, so nobody would guess that the request counts as failed."""
+    is_unavailable = stats.availability()[0] < stats.objectives.availability_percent
+    if not (is_unavailable and INCOMPLETE in stats.reasons):
+        return []
+    names = words([f"“{one.name}”" for one in brief.providers if one.optional])
+    return [f"On an ordinary day, an answer without {names} does not count as served."]

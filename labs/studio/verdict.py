@@ -28,6 +28,7 @@ class ScenarioResult(msgspec.Struct, frozen=True, kw_only=True):
 
     `seed` and `turn` repeat that run. `credit_percent` is 100 for a scenario that is met, and less
     the further it is missed. `culprit` is the id of the component or wire that `cause` names.
+    If no rerun proved a cause, `cause` says so and gives measurements, and there is no culprit.
     `symptom` stands in for a cause that gives the remedy away, until the student asks for a hint.
     `extra_dollars` is what the scenario adds to the bill in its `hours` of a month.
     """
@@ -44,6 +45,7 @@ class ScenarioResult(msgspec.Struct, frozen=True, kw_only=True):
     lost_writes: int
     late_jobs: int
     anomalies: int = 0  # kinds of duplicates and split brain
+    worst_kind: str = ""  # of request, which `availability_percent` is about
     turn: int = 0
     credit_percent: int = 0
     cause: str = ""

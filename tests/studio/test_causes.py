@@ -26,9 +26,8 @@ def textbook(**settings):
     return changed(TEXTBOOK, edits.rewired(TEXTBOOK.wires[1], attempts=2, **settings))
 
 
-@pytest.mark.parametrize("explain", [True, False])
-def test_a_long_timeout_is_blamed_and_not_the_balancer_that_waits_for_it(explain):
-    verdict = judge(textbook(), briefs()["shortener"], explain=explain)
+def test_a_long_timeout_is_blamed_and_not_the_balancer_that_waits_for_it():
+    verdict = judge(textbook(), briefs()["shortener"])
     [scenario] = [scenario for scenario in verdict.days if not scenario.met]
     assert scenario.culprit == "lb-s"
     assert "the wire from lb to s has a timeout of 3,000 ms" in scenario.cause

@@ -44,7 +44,7 @@ def test_the_margin_is_where_the_cores_run_out_and_a_lone_database_has_none_to_l
     work_ms = sum(one.share * one.data_ms for one in brief.requests)
     capacity = 2000 * sum(one.share for one in brief.requests) / work_ms
     assert abs(limits.healthy.times - capacity / brief.users[0].peak_per_s) <= 1
-    assert limits.degraded.times == 0 and limits.degraded.result.culprit == "database"
+    assert limits.degraded.times == 0 and "Database went down" in limits.degraded.result.cause
     scenario, result = limits.healthy.scenario, limits.healthy.result
     assert scenario.incidents[0].times == limits.healthy.times + 1
     assert play(design, brief, scenario, result.seed, result.turn).result.text == result.text

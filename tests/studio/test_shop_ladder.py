@@ -13,9 +13,10 @@ from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.catalog.studio.wiring import Wiring
 from labs.studio import edits
 from labs.studio.advisor import advise
-from labs.studio.judge import SEEDS, judge
+from labs.studio.judge import SEEDS, explain_run, judge
 from labs.studio.scenario_run import play
 from labs.studio.shop import carry, list_chapters, make_start, read_solution
+from labs.studio.trials import Trials
 from tests.tiers import choose_breadth, sample
 
 pytestmark = pytest.mark.slow
@@ -34,7 +35,7 @@ CAUSES = (  # what the judge says of the design that arrives in each chapter
     "Shop was overloaded",
     "no rate limiter",
     "Database was overloaded",
-    "no replica outside the region",
+    "went down",
 )
 
 REMEDIES = re.compile("replica|follower|no queue|timeout|majority|attempt|retry|limiter|cache")
@@ -64,10 +65,13 @@ def test_both_designs_of_the_previous_chapter_fail_for_this_chapters_reason(numb
         arriving.append(carry(read_solution(CHAPTERS[number - 1].slug).alternative, brief))
     for design in arriving:
         missed = next(run for run in play_trouble(design, brief) if not run.result.met)
-        cause = missed.suspects[0]
-        assert CAUSES[number] in cause.text
-        if CHAPTERS[number].chapter.unguided:
-            assert not REMEDIES.search(cause.symptom or cause.text)
+        trials = Trials(brief, (1,), None, {})
+        result = explain_run(
+            trials, design, trials.order_scenarios([missed.result.name])[0], missed
+        )
+        assert CAUSES[number] in result.cause
+        if brief.chapter.unguided and result.culprit:
+            assert not REMEDIES.search(result.symptom or result.cause)
 
 
 @pytest.mark.parametrize("number", sample(NUMBERS, 4))

@@ -59,7 +59,7 @@ def test_an_incident_that_struck_nothing_is_not_survived(incident, lack):
     brief, scenario = briefs()["shop-0"], make_scenario(incident, seconds=4)
     run = play(reference("shop-0"), brief, scenario, 1)
     assert (run.result.met, run.result.credit_percent) == (False, 0)
-    assert lack in run.result.text and lack in run.suspects[0].text
+    assert lack in run.result.text and lack in run.result.cause
     assert play(reference("shop-0"), replace(brief, aims_incidents=UNSET), scenario, 1).result.met
 
 

@@ -2,7 +2,8 @@
 
 Trouble spreads upstream, because a component that waits in vain makes its callers wait too. So the
 component furthest from the users is suspected first, and an outage or overload before the timeouts
-that follow from it. The judge tests a suspect by playing the same run with its remedy.
+that follow from it. The judge tests a suspect by playing the same run with its remedy, and names
+only one that this test confirms. Without one, it reports the run's `measurements`.
 """
 
 from labs.studio.causes import calls, consistency, gray_failures, load, outages, retries
@@ -13,7 +14,6 @@ RULES = (
     consistency.find_split_brain,
     consistency.find_duplicates,
     consistency.find_dual_writes,
-    outages.find_unstruck,
     gray_failures.find_gray_failures,
     retries.find_retry_storms,
     consistency.find_lone_leaders,
@@ -31,11 +31,13 @@ RULES = (
     load.find_short_ttls,
     load.overloads,
     load.late_jobs,
+    load.find_near_overloads,
     calls.wires,
-    calls.longest_delay,
+    calls.blame_longest_delay,
+    load.find_severe_overloads,
 )
 
 
 def suspects(evidence: Evidence) -> tuple[Suspect, ...]:
-    """At least one, the likeliest first."""
+    """The likeliest first."""
     return tuple(suspect for rule in RULES for suspect in rule(evidence))

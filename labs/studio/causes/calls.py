@@ -1,6 +1,7 @@
 """Causes in how one component calls another: timeouts, retries, guards, fallbacks and distance."""
 
 from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from labs.catalog.studio.design import Component, Wire
 from labs.catalog.studio.palette import WIRE
@@ -18,7 +19,14 @@ from labs.studio.causes.remedies import Suspect
 GUARDS = {"under_way_max": "bulkhead", "breaker_failures": "circuit breaker"}
 LOOSEST = {one.name: one.max or 0 for one in WIRE}
 CACHE_TIMEOUT_MS = 100  # a cache answers in a few ms, or not at all
-type Delay = tuple[int, Iterable[Suspect]]  # milliseconds, and whom they point to
+
+
+class Delay(NamedTuple):
+    """`text` says only what was measured."""
+
+    took_ms: int
+    text: str
+    suspects: Iterable[Suspect] = ()
 
 
 def providers(run: Evidence) -> Iterator[Suspect]:
@@ -31,13 +39,13 @@ def providers(run: Evidence) -> Iterator[Suspect]:
             continue
         short_ms = min(wire["timeout_ms"], run.short_timeout_ms())
         if not any(one.optional and one.name == component["provider"] for one in brief.providers):
-            may_wait = any(kind.may_wait(component["provider"]) for kind in brief.requests)
-            why = f", and no queue stands between it and {source.title}" * may_wait
-            text = f"{component.title} could not keep up{why}."
-            symptom = f"{component.title} could not keep up, and {source.title} waited for it."
-            if may_wait:
+            if any(kind.may_wait(component["provider"]) for kind in brief.requests):
+                trouble = f"{component.title} could not keep up"
+                text = f"{trouble}, and no queue stands between it and {source.title}."
+                symptom = f"{trouble}, and {source.title} waited for it."
                 yield with_queue(run, source, text, wire).seen_as(symptom)
-            yield Suspect(wire.id, text, symptom=symptom)
+        elif wire["fallback"] and wire["timeout_ms"] < run.limit_ms // 2 and run.list_busy():
+            continue  # the fallback comes in time, unless the request has also queued
         elif short_ms < wire["timeout_ms"] or not wire["fallback"]:
             text = (
                 f"{component.title} was slow, and {run.name(wire)} has a timeout of "
@@ -125,6 +133,10 @@ def _too_short(run: Evidence, wire: Wire) -> Iterator[Suspect]:
     shorter = [other for other in run.wires if other["timeout_ms"] <= wire["timeout_ms"]]
     if any(run.counted(other, "timeouts") for other in shorter if other.source in downstream):
         return
+    # Likewise, this wire may only have inherited the deadline of a caller.
+    callers = (one for one in list_callers(run.wiring, wire) if run.counted(one, "timeouts"))
+    if any(one["timeout_ms"] < wire["timeout_ms"] for one in callers):
+        return
     text = f"Calls ran into the timeout of {wire['timeout_ms']:,} ms on {run.name(wire)}."
     longest_ms = max(4 * wire["timeout_ms"], run.limit_ms)
     # A wire that retries must keep time for its other attempts.
@@ -134,25 +146,31 @@ def _too_short(run: Evidence, wire: Wire) -> Iterator[Suspect]:
         yield Suspect(wire.id, text, f"a timeout of {longer_ms:,} ms", change)
 
 
-def longest_delay(run: Evidence) -> Iterable[Suspect]:
+def blame_longest_delay(run: Evidence) -> Iterable[Suspect]:
+    return find_longest_delay(run).suspects
+
+
+def find_longest_delay(run: Evidence) -> Delay:
     """Where a request that somebody waited for lost the most time at once."""
     awaited = [one for one in run.components if not run.is_queued(one)]
     delays = (d for one in awaited for find in (_inside, _distances) for d in find(run, one))
-    return max(delays, key=lambda delay: delay[0])[1]
+    return max(delays, key=lambda delay: delay.took_ms)
 
 
 def _inside(run: Evidence, component: Component) -> Iterator[Delay]:
     """Work counts half, because its longest draw is rare and no setting shortens it."""
     wait_ms, work_ms = run.longest_wait_ms(component), run.longest_work_ms(component)
     title = component.title
-    yield wait_ms, relieve(run, component, f"Requests queued at {title} for up to {wait_ms:,} ms.")
-    text = f"The work at {title} took up to {work_ms:,} ms.{own_jobs(run, component)}"
-    queued = [with_queue(run, component, text)] if own_jobs(run, component) else []
-    yield work_ms // 2, [*queued, Suspect(component.id, text)]
+    awaited_ms = max((w["timeout_ms"] for w in run.wires if w.target == component.id), default=0)
+    text = f"Requests queued at {title} for up to {wait_ms:,} ms."
+    yield Delay(min(wait_ms, awaited_ms), text, relieve(run, component, text))
+    text, jobs = f"The work at {title} took up to {work_ms:,} ms.", own_jobs(run, component)
+    queued = [with_queue(run, component, text + jobs)] if jobs else []
+    yield Delay(min(work_ms // 2, awaited_ms), text, queued)
     if cold := sum(one.cold_starts for one in run.diagnostics(component)):
         cold_ms = COLD_START_US // 1000
         text = f"{cold:,} of the requests waited {cold_ms} ms for a cold start at {title}."
-        yield cold_ms, [Suspect(component.id, text)]
+        yield Delay(cold_ms, text)
 
 
 def _distances(run: Evidence, component: Component) -> Iterator[Delay]:
@@ -165,7 +183,7 @@ def _distances(run: Evidence, component: Component) -> Iterator[Delay]:
             leader = run.wiring.origin(component)
             text = f"{component.title} in {here} is far from its leader {leader.title}."
             trip_ms = regions.one_way_us(component.region, leader.region) // 500
-            yield trip_ms, [Suspect(component.id, text)]
+            yield Delay(trip_ms, text)
         for task in (task for task in config.ways if task in config.kinds):
             index = config.ways[task][0][0]
             trips = (
@@ -176,5 +194,4 @@ def _distances(run: Evidence, component: Component) -> Iterator[Delay]:
             target = run.wiring.components[server.partition(".")[0]]
             text = f"{target.title} is far from {here}: the round trips alone took {took_ms:,} ms."
             is_public = config.role == "people" and config.kinds[task].public
-            nearer = with_cdn(run, route.wire, text) if is_public else ()
-            yield took_ms, [*nearer, Suspect(route.wire, text)]
+            yield Delay(took_ms, text, with_cdn(run, route.wire, text) if is_public else ())

@@ -23,6 +23,7 @@ from labs.engine import regions
 from labs.engine.faults import words
 from labs.studio import edits
 from labs.studio.causes.evidence import Evidence
+from labs.studio.causes.outages import explain_loss
 from labs.studio.causes.remedies import Suspect
 
 # incident -> the field of a server's configuration by which it takes votes away
@@ -76,7 +77,9 @@ def find_dual_writes(run: Evidence) -> Iterator[Suspect]:
                 "separate call. That is a dual write, and its second half failed."
             )
             if leader["outbox"]:
-                yield Suspect(service.id, f"{text} An outbox helps only with a wire to a queue.")
+                text += " An outbox helps only with a wire to a queue."
+                change = edits.join(run.design, service, queues[0])
+                yield Suspect(service.id, text, f"a wire to {queues[0].title}", change)
                 continue
             change = Change(boxes=(leader.having(outbox=True),))
             yield Suspect(service.id, text, "a transactional outbox", change)
@@ -115,7 +118,7 @@ def find_split_brain(run: Evidence) -> Iterator[Suspect]:
                 "kept leading when a replica took over, which is split brain."
             )
             symptom = f"Two machines of {leader.title} led at once, and both confirmed writes."
-            yield _propose_majority(run, leader, text).seen_as(symptom)
+            yield from (one.seen_as(symptom) for one in _propose_majority(run, leader, text))
 
 
 def find_manual_failovers(run: Evidence) -> Iterator[Suspect]:
@@ -127,7 +130,7 @@ def find_manual_failovers(run: Evidence) -> Iterator[Suspect]:
                 f"The leader of {leader.title} stopped, and its followers waited for an operator, "
                 "who needs minutes."
             )
-            yield _propose_majority(run, leader, text)
+            yield from _propose_majority(run, leader, text)
 
 
 def find_lost_majority(run: Evidence) -> Iterator[Suspect]:
@@ -143,7 +146,7 @@ def find_lost_majority(run: Evidence) -> Iterator[Suspect]:
                 f"{leader.title} needs {votes // 2 + 1} of its {votes} votes, and only "
                 f"{votes - most} stayed in contact. Without a majority it could not serve requests."
             )
-            yield _propose_majority(run, leader, text + _explain_zones(run, leader))
+            yield from _propose_majority(run, leader, text + _explain_zones(run, leader))
 
 
 def find_unreachable_leaders(run: Evidence) -> Iterator[Suspect]:
@@ -172,8 +175,8 @@ def find_lone_leaders(run: Evidence) -> Iterator[Suspect]:
     """One more replica would survive this incident, but would get two leaders in a partition."""
     if run.stats.objectives.no_split_brain and not run.happens("dead-region"):
         for leader in filter(run.is_lost, _list_leaders(run)):
-            text = f"{leader.title} is a single point of failure: no replica was left to take over."
-            yield _propose_majority(run, leader, text + _explain_zones(run, leader))
+            text = explain_loss(run, leader, "replica") + _explain_zones(run, leader)
+            yield from _propose_majority(run, leader, text)
 
 
 def _explain_zones(run: Evidence, leader: Component) -> str:
@@ -198,17 +201,17 @@ def _count_votes(run: Evidence, leader: Component) -> tuple[int, int]:
     return len(voters), max(Counter(getattr(one, field) for one in voters).values())
 
 
-def _propose_majority(run: Evidence, leader: Component, text: str) -> Suspect:
+def _propose_majority(run: Evidence, leader: Component, text: str) -> Iterator[Suspect]:
     """A majority that survives the incident: with a third vote if it needs one."""
     if not run.stats.objectives.no_split_brain:  # the board does not offer it
-        return Suspect(leader.id, text)
+        return
     votes, most = _count_votes(run, leader)
     field, fixed = _find_fault_domain(run), leader.having(failover=MAJORITY)
     remedies = ["failover by majority"] if leader["failover"] != MAJORITY else []
     if 2 * most >= votes and field == "region":
         used = {run.wiring.components[id].region for id in run.wiring.downstream(leader.id)}
         if len(used) < 2:
-            return Suspect(leader.id, text)
+            return
         free = (name for name in regions.NAMES if name not in used)
         third = min(free, key=lambda name: regions.one_way_us(leader.region, name))
         fixed = fixed.having(witness=third)
@@ -218,12 +221,14 @@ def _propose_majority(run: Evidence, leader: Component, text: str) -> Suspect:
             fixed = fixed.having(replicas=elsewhere - 1)
     elif 2 * most >= votes and field == "zone" and (moved := _move_replica(run, leader)):
         remedy = f"{moved.title} in zone {moved.zones[0]}"
-        return Suspect(leader.id, text, remedy, Change(boxes=(fixed, moved)))
+        yield Suspect(leader.id, text, remedy, Change(boxes=(fixed, moved)))
+        return
     elif 2 * most >= votes:
         fixed = replace(fixed, zones=ZONES) if field == "zone" else fixed
         fixed = fixed.having(replicas=2, witness=NONE)
         remedies.append("a leader and two followers" + " in three zones" * (field == "zone"))
-    return Suspect(leader.id, text, words(remedies), Change(boxes=(fixed,)))
+    if remedies:
+        yield Suspect(leader.id, text, words(remedies), Change(boxes=(fixed,)))
 
 
 def _move_replica(run: Evidence, leader: Component) -> Component | None:

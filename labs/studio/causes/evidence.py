@@ -11,11 +11,13 @@ from labs.studio.verdict import ScenarioResult
 SHED = ("queue full", "no free thread")  # why an overloaded server refuses a request
 LOST_BY = {"crash": "id", "dead-zone": "zone", "dead-region": "region"}
 WAIT_MS_MAX = 500  # a longer wait in a queue is overload, whatever the scenario allows
+BUSY_PERCENT = 70  # above it, queues grow quickly
 
 
 class Evidence:
     """`components` are those that requests reach and `wires` lead out of them, the furthest from
-    the users first. `stopped`: the ids of the servers that an incident stopped.
+    the users first. `stopped`: the ids of the servers that an incident stopped. `peaks`: the
+    highest utilisation of each component, by its id.
     """
 
     def __init__(
@@ -25,8 +27,10 @@ class Evidence:
         stats: ScenarioStats,
         result: ScenarioResult,
         harm: Harm,
+        peaks: dict[str, int],
     ) -> None:
         self.design, self.stats, self.result, self.harm = design, stats, result, harm
+        self.peaks = peaks
         wiring = self.wiring = Wiring(design, servers[0].config.brief)
         self.servers: dict[str, list[StudioServer]] = {id: [] for id in wiring.components}
         for server in servers:
@@ -91,6 +95,11 @@ class Evidence:
     def is_overloaded(self, component: Component) -> bool:
         waited_ms = 0 if self.is_queued(component) else self.longest_wait_ms(component)
         return bool(self.shed(component)) or waited_ms > min(self.limit_ms // 2, WAIT_MS_MAX)
+
+    def list_busy(self) -> list[Component]:
+        """The busiest first."""
+        busy = (one for one in self.components if self.peaks[one.id] >= BUSY_PERCENT)
+        return sorted(busy, key=lambda one: -self.peaks[one.id])
 
     def holds_up(self, component: Component, caller: Component) -> bool:
         """Whether a caller ran out of threads while it waited here. Its threads limit the queue."""

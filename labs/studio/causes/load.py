@@ -16,6 +16,7 @@ from labs.studio.causes.remedies import Suspect, more_capacity, raised, with_set
 
 USER_LIMIT = 2  # requests a second, which no real user exceeds
 USER_BURST = 2  # requests that one may send together
+STRICTEST = {"requests": 1, "burst": USER_BURST}  # against many hostile users
 KEYS_MAX = CORES["small"] * KEYS_PER_CORE
 
 
@@ -55,14 +56,15 @@ def flood(run: Evidence) -> Iterator[Suspect]:
                 f"{gateway.title} let {bots:,} hostile users send {bots * gateway['requests']:,} "
                 f"requests per second, after a burst of {bots * gateway['burst']:,}."
             )
-            yield with_settings(gateway, text, "a stricter limit", requests=1, burst=USER_BURST)
+            yield with_settings(gateway, text, "a stricter limit", **STRICTEST)
     guarded = {id for gateway in gateways for id in run.wiring.downstream(gateway.id)}
     for wire in run.wires:
         source, target = run.ends(wire)
         is_entry = target.part in COMPUTE and source.part not in (*COMPUTE, "queue", "workers")
         if is_entry and target.id not in guarded:
             limiter = edits.beside(run.design, "gateway", target.region, source)
-            change = edits.insert(run.design, limiter.having(requests=USER_LIMIT), [wire])
+            limit = STRICTEST if bots > HOSTILE_USERS else {"requests": USER_LIMIT}
+            change = edits.insert(run.design, limiter.having(**limit), [wire])
             text = f"The whole flood reached {target.title}, because no rate limiter protects it."
             symptom = f"The whole flood reached {target.title}."
             yield Suspect(target.id, text, "a rate limiter in front of it", change, symptom)
@@ -126,6 +128,30 @@ def overloads(run: Evidence) -> Iterator[Suspect]:
             seen = ", and ".join(one for one in symptoms if symptoms[one])
             text = f"{component.title} was overloaded: {seen}.{own_jobs(run, component)}"
             yield from relieve(run, component, text)
+
+
+def find_near_overloads(run: Evidence) -> Iterator[Suspect]:
+    """Short queues can be enough to miss a p99, or to run into a timeout elsewhere."""
+    for component in run.list_busy():
+        if not (run.is_overloaded(component) or run.is_queued(component)):
+            text = (
+                f"{component.title} was nearly overloaded: it reached {run.peaks[component.id]} % "
+                f"utilisation, and requests queued there for up to "
+                f"{run.longest_wait_ms(component):,} ms.{own_jobs(run, component)}"
+            )
+            yield from relieve(run, component, text)
+
+
+def find_severe_overloads(run: Evidence) -> Iterator[Suspect]:
+    """More and larger machines at once are seldom good advice, but they can prove an overload."""
+    suspects = (*overloads(run), *find_near_overloads(run))
+    for id, text in dict.fromkeys((one.culprit, one.text) for one in suspects):
+        component = run.wiring.components[id]
+        if any(setting.name == "size" for setting in component.type.settings):
+            name, remedy, factors = component.type.remedies[0]
+            large, remedy = component.having(size="large"), f"{remedy} of the size large"
+            for suspect in raised(large, name, text, remedy, factors[-1]):
+                yield complete(run, suspect)
 
 
 def relieve(run: Evidence, component: Component, text: str) -> Iterator[Suspect]:

@@ -6,39 +6,27 @@ from msgspec.structs import replace
 
 from labs.catalog.studio.design import Change, Component, Wire
 from labs.catalog.studio.palette import COMPUTE, PROXIES, ZONES
-from labs.catalog.studio.scenarios import list_unstruck
+from labs.engine.faults import words
 from labs.studio import edits
 from labs.studio.causes.components import complete
 from labs.studio.causes.evidence import Evidence
 from labs.studio.causes.remedies import Suspect, with_settings
 
 
-def find_unstruck(run: Evidence) -> Iterator[Suspect]:
-    configs = [server.config for servers in run.servers.values() for server in servers]
-    for text in list_unstruck(run.stats.scenario, configs):
-        yield Suspect("", text)
-
-
 def lost_writes(run: Evidence) -> Iterator[Suspect]:
     if not (run.result.lost_writes and run.stats.objectives.no_lost_writes):
         return
     leaders = {one.id: one for one in map(run.wiring.origin, run.of_type("database"))}
-    for leader in sorted(leaders.values(), key=lambda leader: leader["synchronous"]):
+    for leader in (one for one in leaders.values() if not one["synchronous"]):
+        text = f"{leader.title} replicates asynchronously, so it acknowledges writes too early."
         symptom = f"{leader.title} acknowledged writes that its successor did not have."
-        if leader["synchronous"]:
-            yield Suspect(leader.id, symptom)
-        else:
-            text = f"{leader.title} replicates asynchronously, so it acknowledges writes too early."
-            suspect = with_settings(leader, text, "synchronous replication", synchronous=True)
-            yield suspect.seen_as(symptom)
+        suspect = with_settings(leader, text, "synchronous replication", synchronous=True)
+        yield suspect.seen_as(symptom)
 
 
 def lost_region(run: Evidence) -> Iterator[Suspect]:
     if not run.happens("dead-region"):
         return
-    for store in filter(run.is_lost, run.of_type("database", "objects")):
-        text = f"{store.title} has no replica outside the region that was lost."
-        yield Suspect(store.id, text, symptom=f"{store.title} went dark with all its data.")
     dead = [wire for wire in run.wires if run.has_stopped(run.ends(wire)[1])]
     for wire in dead:
         source, target = run.ends(wire)
@@ -51,7 +39,6 @@ def lost_region(run: Evidence) -> Iterator[Suspect]:
         if source.part == "people" or all(one.part != target.part for one in others):
             text = f"{source.title} had nothing in another region to replace {target.title}."
             yield from _connect_standby(run, wire, text)
-            yield Suspect(wire.id, text)
         if source.role == "dns" and source["ttl_s"] > 1:
             text = (
                 f"{source.title} has a time to live of {source['ttl_s']:,} s, so users cached the "
@@ -84,19 +71,17 @@ def _connect_standby(run: Evidence, dead: Wire, text: str) -> Iterator[Suspect]:
 def single_points(run: Evidence) -> Iterator[Suspect]:
     if run.happens("dead-region"):
         return
-    lost = [one for one in filter(run.is_lost, run.components) if not _has_twin(run, one)]
+    zoned = (one for one in run.components if one.type.placed == "zones")
+    lost = [one for one in zoned if run.is_lost(one) and not _has_twin(run, one)]
     if run.stats.objectives.no_partial_writes and not run.result.late_jobs:
         # Jobs wait for their workers in the queue, and for their queue in the outbox.
         lost = [one for one in lost if one.role != "queue" and not run.is_queued(one)]
-    alone = [complete(run, _single_point(component)) for component in lost]
-    awaited = [one for one, box in zip(alone, lost, strict=True) if not run.is_queued(box)]
-    yield from awaited
-    if awaited[1:]:  # a request that needs them all gains nothing from one
-        boxes = tuple(box for one in awaited for box in one.change.boxes)
-        wires = tuple(wire for one in awaited for wire in one.change.wires)
-        change = Change(boxes=boxes, wires=wires)
-        yield replace(awaited[0], remedy="to remove every single point of failure", change=change)
-    yield from (one for one in alone if one not in awaited)
+    aside = [cache for cache, _ in run.wiring.list_lookups()]
+    needed = [one for one in lost if one not in aside and not run.is_queued(one)]
+    if needed[1:]:  # a request that needs them all gains nothing from one
+        yield _combine_single_points(run, needed)
+    for component in (*needed, *(one for one in lost if one not in needed)):
+        yield _single_point(run, component)
     for wire in run.wires:
         first, *others = run.servers[wire.target]
         is_outside = run.ends(wire)[0].type.placed == "everywhere"
@@ -113,18 +98,39 @@ def _has_twin(run: Evidence, component: Component) -> bool:
     return is_stateless and not all(map(run.is_lost, twins))
 
 
-def _single_point(component: Component) -> Suspect:
-    text = f"{component.title} is a single point of failure: it had no machine left to take over."
-    if component.type.placed != "zones":
-        return Suspect(component.id, text)
-    spread = replace(component, zones=component.zones if component.zones[1:] else ZONES[:2])
+def explain_loss(run: Evidence, component: Component, noun: str) -> str:
+    """Why a lost component had no `noun` left, such as a replica."""
+    group = run.servers[component.id][0].config.group
+    if run.happens("dead-zone") and len(group) > 1:
+        return f"Every {noun} of {component.title} was in the zone that was lost."
+    return f"{component.title} is a single point of failure: it had no {noun} left to take over."
+
+
+def _combine_single_points(run: Evidence, components: list[Component]) -> Suspect:
+    changes = [_single_point(run, one).change for one in components]
+    change = Change(
+        boxes=tuple(box for one in changes for box in one.boxes),
+        wires=tuple(wire for one in changes for wire in one.wires),
+    )
+    names = words([one.title for one in components])
+    where = "outside the zone that was lost" if run.happens("dead-zone") else "left to take over"
+    text, remedy = f"{names} had no machine {where}.", "to remove every single point of failure"
+    return Suspect(components[0].id, text, remedy, change, symptom=f"{names} went down.")
+
+
+def _single_point(run: Evidence, component: Component) -> Suspect:
+    text = explain_loss(run, component, "replica" if component.role == "database" else "machine")
+    count = component["replicas"] + 1 if component.role == "database" else component["machines"]
+    zones = component.zones if component.zones[1:] else ZONES[: max(2, count)]
+    spread = replace(component, zones=zones)
     if component.role == "database":
         remedy, replicas = "a synchronous replica in another zone", max(1, component["replicas"])
         suspect = with_settings(spread, text, remedy, replicas=replicas, synchronous=True)
         why = " The other shards hold other keys." * (component["shards"] > 1)
         return suspect.seen_as(f"{component.title} lost a machine whose data was needed.{why}")
     machines = max(2, component["machines"])
-    return with_settings(spread, text, f"{machines} machines in different zones", machines=machines)
+    remedy = f"{machines} machines in different zones"
+    return complete(run, with_settings(spread, text, remedy, machines=machines))
 
 
 def _unbalanced(run: Evidence, wire: Wire) -> Suspect:

@@ -15,8 +15,8 @@ class Suspect(msgspec.Struct, frozen=True):
 
     culprit: str
     text: str
-    remedy: str = ""
-    change: Change = Change()
+    remedy: str
+    change: Change
     symptom: str = ""
 
     def seen_as(self, symptom: str) -> Suspect:
@@ -39,7 +39,6 @@ def raised(
 
 
 def more_capacity(component: Component, text: str) -> Iterator[Suspect]:
-    """The last suspect has no remedy, so that a component which cannot grow is named too."""
     for setting, words, factors in component.type.remedies:
         if setting == "size":
             for size in (size for size in CORES if CORES[size] > CORES[component["size"]]):
@@ -47,4 +46,3 @@ def more_capacity(component: Component, text: str) -> Iterator[Suspect]:
         else:
             for times in factors:
                 yield from raised(component, setting, text, words, times)
-    yield Suspect(component.id, text)

@@ -73,9 +73,7 @@ def find_margin(
     if index == len(loads):
         return Margin(loads[-1])
     scenario, run = _play(trials, design, loads[index], fault, turn)
-    suspect = run.suspects[0]  # its symptom gives no later chapter's answer away
-    result = replace(run.result, cause=suspect.symptom or suspect.text, culprit=suspect.culprit)
-    return Margin((0, *loads)[index], scenario, result)
+    return Margin((0, *loads)[index], scenario, replace(run.result, cause=run.measured))
 
 
 def _play(
