@@ -8,6 +8,7 @@ from lessons.item_bank.ranking import choose_opener
 from lessons.item_bank.ranking import rank_candidates as rank_candidates
 
 FILLED_SHARE = 0.9  # of the time limit; the rest is for checking the answers
+HOMEWORK_SHARE = 0.25  # of the filled time, and so of the points
 
 
 def choose_questions(
@@ -15,6 +16,8 @@ def choose_questions(
 ) -> list[Candidate]:
     """The questions that fill the time which the pinned ones leave, an easy one first."""
     chosen, limit_s = list(pinned), 60 * minutes
+    chosen += choose_homework(candidates, pinned, HOMEWORK_SHARE * FILLED_SHARE * limit_s, seed)
+    candidates = [candidate for candidate in candidates if not candidate.is_about_homework]
     while len(chosen) < SLOTS_MAX:
         used_s = sum(candidate.time_s for candidate in chosen)
         fitting = [candidate for candidate in candidates if used_s + candidate.time_s <= limit_s]
@@ -25,3 +28,19 @@ def choose_questions(
             break
         chosen.append(ranked[0])
     return chosen[len(pinned) :]
+
+
+def choose_homework(
+    candidates: Sequence[Candidate], pinned: Sequence[Candidate], wanted_s: float, seed: str
+) -> list[Candidate]:
+    """The questions about homework that come nearest to that time. Their types take turns."""
+    offered = [candidate for candidate in candidates if candidate.is_about_homework]
+    chosen = [candidate for candidate in pinned if candidate.is_about_homework]
+    kept = len(chosen)
+    while ranked := rank_candidates(offered, chosen, seed):
+        types = [candidate.question.type for candidate in chosen]
+        best = min(ranked, key=lambda candidate: types.count(candidate.question.type))
+        if sum(candidate.time_s for candidate in chosen) + best.time_s / 2 > wanted_s:
+            break
+        chosen.append(best)
+    return chosen[kept:]

@@ -8,6 +8,7 @@ from django.db.models import Q, QuerySet
 from academy.accounts.models import User
 from academy.classes import holds
 from academy.classes.models import SchoolClass
+from academy.exams import scope
 from academy.exams.models import Exam
 from academy.question_bank.access import select_listed
 from academy.quizzes.schedules import released_keys
@@ -15,7 +16,7 @@ from labs.studio.dealt import pools
 from lessons.item_bank import effort, ranking, selection
 from lessons.item_bank.selection import Criteria
 from lessons.models import Question, QuestionVersion
-from lessons.questions import registry
+from lessons.questions import changes, registry
 from lessons.questions.model import QuestionType
 
 TASK_TYPES = frozenset({"bug", "challenge", "design", "exercise", "oncall"})
@@ -23,6 +24,8 @@ TASK_TYPES = frozenset({"bug", "challenge", "design", "exercise", "oncall"})
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Candidate(ranking.Candidate):
+    is_about_homework: bool = False  # of the exam's weeks
+
     @property
     def kind(self) -> QuestionType:
         return registry.type_of(self.question.type)
@@ -40,6 +43,7 @@ class Candidate(ranking.Candidate):
         return (
             (version.points, self.points, frozenset(version.concepts), version.has_fixed_key),
             (question.type, question.difficulty, question.is_private, self.skill),
+            self.is_about_homework and self.uid,  # so that all students are asked about that task
         )
 
     @property
@@ -48,7 +52,7 @@ class Candidate(ranking.Candidate):
 
 
 def describe_versions(exam: Exam, versions: Iterable[QuestionVersion | None]) -> list[Candidate]:
-    sections = selection.map_sections()
+    sections, homework = selection.map_sections(), scope.map_homework(exam)
 
     def find_part(question: Question) -> str:
         needed = {sections.get(section) for section in question.pages}
@@ -56,7 +60,11 @@ def describe_versions(exam: Exam, versions: Iterable[QuestionVersion | None]) ->
         return next((part["title"] for part in parts), "")
 
     return [
-        Candidate(version=version, part=find_part(version.question))
+        Candidate(
+            version=version,
+            part=homework.get(version.question.uid) or find_part(version.question),
+            is_about_homework=version.question.uid in homework,
+        )
         for version in versions
         if version
     ]
@@ -81,9 +89,10 @@ def find_available(school_class: SchoolClass, user: User, uids: Collection[str])
 def search_questions(
     allowed: QuerySet[Question], user: User, criteria: Criteria
 ) -> QuerySet[Question]:
-    """Also finds the user's own questions that name no pages, since they may suit any exam."""
+    """Also finds the user's own questions and those about programs, which name no pages."""
     on_pages = selection.filter_questions(Question.objects.all(), Criteria(pages=criteria.pages))
-    in_scope = allowed.filter(Q(pk__in=on_pages) | Q(owner=user, pages=[]))
+    is_pageless = Q(owner=user, pages=[]) | Q(type=changes.TYPE_NAME, pages=[])
+    in_scope = allowed.filter(Q(pk__in=on_pages) | is_pageless)
     return selection.filter_questions(in_scope, replace(criteria, pages=()))
 
 
@@ -105,6 +114,7 @@ def list_drawable(exam: Exam, user: User, search: Criteria | None = None) -> lis
         questions = search_questions(allowed, user, criteria)
     else:
         questions = selection.filter_questions(allowed, criteria)
+        questions |= allowed.filter(uid__in=scope.map_homework(exam))
     return describe_versions(exam, (question.current for question in questions))
 
 

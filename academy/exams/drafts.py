@@ -22,6 +22,7 @@ from lessons.concepts import own_concepts
 from lessons.content import course_files
 from lessons.content.concepts import Concept
 from lessons.item_bank import dealing, question_store, selection, skills, variant_stock
+from lessons.questions import changes
 from lessons.questions.trials import SURVEY_RUNS
 
 GONE = "has been withdrawn from the bank, or is no longer shared"
@@ -98,6 +99,15 @@ class Draft:
     def memorisable_percent(self) -> int:
         points = (row.points for row in self.rows if row.pool and row.pool[0].can_be_memorised)
         return round(100 * sum(points, Decimal(0)) / (self.points or 1))
+
+    @property
+    def homework_percent(self) -> int:
+        points = (row.points for row in self.rows if row.pool and row.pool[0].is_about_homework)
+        return round(100 * sum(points, Decimal(0)) / (self.points or 1))
+
+    @property
+    def asks_about_programs(self) -> bool:
+        return any(asked.question.type == changes.TYPE_NAME for asked in self.questions.values())
 
     @cached_property
     def mix(self) -> skills.Mix:

@@ -4,13 +4,13 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 
 from academy.classes.models import SchoolClass
-from academy.exams.models import Part
+from academy.exams.models import Exam, Part
 from academy.planning import openings
 from academy.planning.terms import load_term
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
 from lessons.course import outlines
-from lessons.item_bank import selection
+from lessons.item_bank import homework_questions, selection
 from lessons.routes.steps import name_page
 
 
@@ -50,6 +50,19 @@ def list_weeks(school_class: SchoolClass) -> list[Reading]:
         for week in (term.weeks if term else ())
     )
     return [reading for reading in weeks if reading.week]
+
+
+def map_homework(exam: Exam) -> dict[str, str]:
+    """The ids of the questions about the homework of its weeks, each with the title of its part."""
+    titles = {part["week"]: part["title"] for part in exam.parts if part["week"]}
+    term = load_term(exam.school_class) if titles else None
+    parts = {
+        entry.schedule.quiz.line: titles[week.number]
+        for week in (term.weeks if term else ())
+        for entry in week.entries
+        if week.number in titles and entry.schedule and entry.status == "homework"
+    }
+    return {uid: parts[line] for uid, line in homework_questions.find_questions(parts).items()}
 
 
 def list_lessons(school_class: SchoolClass) -> list[Reading]:

@@ -17,6 +17,7 @@ urlpatterns = [
     path(f"{EXAM}/outline/", views.change_outline, name="outline"),
     path(f"{EXAM}/edit/", views.edit_exam, name="edit"),
     path(f"{EXAM}/add/", views.add_questions, name="add"),
+    path(f"{EXAM}/programs/", views.show_programs, name="programs"),
     path(f"{EXAM}/set/", views.set_exam, name="set"),
     path(f"{EXAM}/preview/", paper_views.preview_exam, name="preview"),
     path(f"{EXAM}/print/", paper_views.list_versions, name="print"),

@@ -16,6 +16,7 @@ from academy.exams import candidates, editing, setting
 from academy.exams.drafts import load_draft
 from academy.exams.forms import OutlineForm, SearchForm, SetForm
 from academy.exams.models import Exam
+from academy.exercises.program_questions import count_progress
 from academy.gradebook import grade_changes
 from academy.question_bank.filters import match_word
 from academy.quiz_management import arranging
@@ -102,7 +103,20 @@ def show_exam(request: LoggedInRequest, pk: int, exam_id: int) -> HttpResponse:
     draft.prepare_runs()
     has_begun = draft.schedule and arranging.has_begun(draft.schedule)
     may_edit = not (has_begun or exam.school_class.archived)
-    return render_exam(request, "exam", exam, draft=draft, has_begun=has_begun, may_edit=may_edit)
+    page = {"draft": draft, "has_begun": has_begun, "may_edit": may_edit}
+    progress = draft.schedule and draft.asks_about_programs and count_progress(draft.schedule)
+    return render_exam(request, "exam", exam, progress=progress, **page)
+
+
+@login_required
+@require_safe
+@never_cache
+def show_programs(request: HttpRequest, pk: int, exam_id: int) -> HttpResponse:
+    """The part of the exam's page that follows the preparation."""
+    exam = get_exam(request, pk, exam_id, archived=True)
+    schedule = exam.find_schedule()
+    progress = schedule and count_progress(schedule)
+    return render_exam(request, "programs", exam, schedule=schedule, progress=progress)
 
 
 @login_required

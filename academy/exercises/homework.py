@@ -21,7 +21,8 @@ Kind = Submission.Kind
 
 def select_submissions(quiz: Quiz) -> QuerySet[Submission]:
     is_known = (ON_TRACK & ~Q(kind=Kind.MARK)) | has_result_out("item__attempt")
-    return Submission.objects.filter(is_known, slug=quiz.line.name).exclude(kind=Kind.ONCE)
+    own = Submission.objects.filter(is_known, slug=quiz.line.name)
+    return own.exclude(kind__in=(Kind.ONCE, Kind.CHANGE))
 
 
 def list_programs(

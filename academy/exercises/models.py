@@ -59,9 +59,11 @@ class Submission(Code, JudgeRequest):
         TESTS = "tests", "all tests"
         SCHEDULE = "schedule", "a replay of a schedule"
         MARK = "mark", "all tests, for a mark"
+        CHANGE = "change", "the run of a question about a change"
 
     kind = models.CharField(max_length=8, choices=Kind.choices)
     test = models.CharField(max_length=60, blank=True)  # of one run
+    case = models.JSONField(null=True, editable=False)  # of one run, in place of a test's
     first_seed = models.BigIntegerField(default=1, db_default=1)  # secret for a mark
     version = models.ForeignKey(
         Version, null=True, on_delete=models.SET_NULL, related_name="submissions"
@@ -86,6 +88,30 @@ class Submission(Code, JudgeRequest):
     def can_be_watched(self) -> bool:
         """One run streams into the player. A counterexample opens when its moment is known."""
         return bool(self.run_id) and (self.kind == self.Kind.ONCE or self.state == State.DONE)
+
+
+class ProgramQuestion(models.Model):
+    """A question about a student's own program, until they begin. See `program_questions`."""
+
+    id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)  # also its seed
+    schedule = models.ForeignKey("quizzes.QuizSchedule", on_delete=models.CASCADE, related_name="+")
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
+    slug = models.CharField(max_length=40)
+    submission = models.ForeignKey(Submission, on_delete=models.CASCADE, related_name="+")
+    programs = models.PositiveSmallIntegerField(default=1)  # how many it was ordered for
+    is_done = models.BooleanField(default=False)
+    dealt = models.JSONField(null=True)  # None if no program has given a question
+
+    class Meta:
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(
+                fields=["schedule", "user", "slug"], name="one_program_question"
+            )
+        ]
+
+    def __str__(self) -> str:
+        return f"question about {self.slug}"
 
 
 class StoredModule(models.Model):

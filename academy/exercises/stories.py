@@ -12,15 +12,14 @@ from academy.exercises.models import Submission
 from labs.exercises import registry
 from labs.exercises.case_run import TimeLimit
 from labs.exercises.story import TRACING_S_MAX, Story, tell_story, trace_story
+from labs.exercises.story.lanes import lay_out_lanes
 from labs.exercises.story.listing import split_blocks
-from labs.exercises.story.model import Row
 from labs.exercises.verdicts import Counterexample
 from labs.runs import recordings
 from labs.sandbox.student.programs import Source
 from lessons.questions.programs import find_module
 
 LISTED_LINES_MAX = 5000
-LANE_EM = 2.6
 
 logger = logging.getLogger(__name__)
 
@@ -52,27 +51,6 @@ def lay_out(submission: Submission) -> dict[str, Any]:
     story, source = read_story(submission), submission.source
     if story is None:
         return {}
-    centres = {lane: f"{(at + 0.5) / len(story.lanes):.1%}" for at, lane in enumerate(story.lanes)}
-
-    def place(row: Row) -> dict[str, Any]:
-        return {
-            "row": row,
-            "lanes": [(x, lane in row.away, lane in row.lanes) for lane, x in centres.items()],
-            "arrows": [
-                (centres[one.src], centres[one.dst], 9 + 7 * at, one.is_lost)
-                for at, one in enumerate(row.arrows[:4])
-            ],
-        }
-
-    parts, away = [], place(Row(t_us=0, kind="fold", title=""))
-    for part in story.parts:
-        parts.append((part, away, [place(row) for row in part.folded], place(part.row)))
-        away = place(Row(t_us=0, kind="fold", title="", away=part.row.away))
     is_listed = not find_module(source) and source.count("\n") < LISTED_LINES_MAX
-    return {
-        "story": story,
-        "parts": parts,
-        "centres": centres,
-        "lanes_width": f"{max(1, len(story.lanes)) * LANE_EM:.1f}em",
-        "blocks": split_blocks(source) if is_listed else [],
-    }
+    blocks = split_blocks(source) if is_listed else []
+    return {"story": story, "blocks": blocks, **lay_out_lanes(story)}

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from msgspec import Struct, to_builtins
+from msgspec import Struct, convert, to_builtins
 
 from academy.accounts.models import User
 from academy.exercises import modules, stories
@@ -119,6 +119,11 @@ def run_once(submission: Submission) -> dict[str, Any]:
     }
 
 
+def run_change(submission: Submission) -> dict[str, Any]:
+    record(submission, submission.source, convert(submission.case, Case))
+    return {"outcome": "ran", "text": ""}
+
+
 def record(submission: Submission, source: Source, case: Case) -> Run:
     """The page can play the run while it is made. Raises Undecided."""
     exercise, row = registry.find(submission.slug), submission.while_open
@@ -158,4 +163,5 @@ BY_KIND: dict[str, Callable[[Submission], dict[str, Any]]] = {
     Submission.Kind.TESTS: run_tests,
     Submission.Kind.MARK: run_tests,
     Submission.Kind.SCHEDULE: replay_schedule,
+    Submission.Kind.CHANGE: run_change,
 }

@@ -46,7 +46,8 @@ class Workspace:
     @property
     def submissions(self) -> QuerySet[Submission]:
         """Without those for marks, which a student sees by the rules of the class."""
-        return Submission.objects.filter(**self.columns).exclude(kind=Submission.Kind.MARK)
+        elsewhere = (Submission.Kind.MARK, Submission.Kind.CHANGE)
+        return Submission.objects.filter(**self.columns).exclude(kind__in=elsewhere)
 
     @property
     def source(self) -> str:

@@ -147,7 +147,7 @@ SHAPES: dict[str, ExportedColumns] = {
     ),
     "exercises.Submission": ExportedColumns(
         told=("slug", "kind", "test", "source", "state", "verdict", "story", "run", "created_at"),
-        left=dict.fromkeys(("id", "progress", "first_seed"), OURS),
+        left=dict.fromkeys(("id", "progress", "first_seed", "case"), OURS),
     ),
     "exercises.StoredModule": ExportedColumns(
         told=("digest", "uploaded_at"), left={"id": OURS, "data": "told as `wasm_base64`"}

@@ -26,6 +26,7 @@ DELETED, KEPT, EMPTIED, STAYS = Fate
 KEPT_BY_OTHERS = (
     "what was decided about somebody else stays theirs; nobody's name stands beside it any more"
 )
+NOT_ASKED_YET = "it has the key of a coming exam, whose attempt tells it afterwards"
 
 
 class Line(NamedTuple):
@@ -77,6 +78,7 @@ OF_ACCOUNTS = (
     Line("exercises.StoredModule", "user", "modules", KEPT, "one that was handed in is an answer"),
     Line("exercises.Token", "user", "tokens", DELETED),
     Line("exercises.Submission", "user", "submissions", DELETED, "a mark keeps its own verdict"),
+    Line("exercises.ProgramQuestion", "user", "", DELETED, NOT_ASKED_YET),
     Line("exercises.Version", "user", "code_versions", DELETED),
     Line("form_drafts.FormDraft", "author", "form_drafts", DELETED),
     Line(
@@ -201,6 +203,7 @@ OF_THEIR_ROWS = (
         "not exported: it is about another account",
     ),
     Line("classes.SectionAssistant", "membership", "classes", DELETED),
+    Line("exercises.ProgramQuestion", "submission", "", DELETED, NOT_ASKED_YET),
     Line("exercises.Submission", "item", "submissions", DELETED),
     Line("exercises.Submission", "run", "submissions", EMPTIED, "their own rows are deleted"),
     Line("exercises.Submission", "version", "submissions", EMPTIED, "their own rows are deleted"),
@@ -312,6 +315,7 @@ WORDS = (
     ),
     Words("exercises.StoredModule", "data", "stays in work that was handed in, else deleted"),
     Words("exercises.Token", "name", "deleted"),
+    Words("exercises.ProgramQuestion", "dealt", "deleted"),
     Words("exercises.Submission", "source", "deleted"),
     Words("exercises.Submission", "story", "deleted"),
     Words("exercises.Version", "source", "deleted"),

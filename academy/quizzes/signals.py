@@ -34,6 +34,11 @@ settling = Signal()
 # sentence that says why for each user's id.
 overrides_wanted = Signal()
 
+# `schedules`: all exams that somebody can begin within a day. Sent twice a minute.
+exams_coming = Signal()
+
+# `attempt` has just got its items for `schedule`, whose questions have these `types`.
+paper_taken = Signal()
 
 # `item` is the copy of a homework's result. `work` is the item or the night that it was made from.
 work_copied = Signal()

@@ -22,6 +22,7 @@ from lessons.course.addresses import follow_anchor
 from lessons.item_bank import public_questions
 from lessons.item_bank.public_questions import PublicQuestion
 from lessons.models import Question, Quiz
+from lessons.questions import changes
 
 type Shapes = Mapping[str, outlines.Shape]  # by the lesson's number
 SLOT_VALUES = Func("slots", template="jsonb_path_query_array(%(expressions)s, '$[*].*[*]')")
@@ -74,7 +75,9 @@ def select_usable(instructor: User) -> QuerySet[Question]:
     """The questions that an instructor may see in the bank and put into an exam."""
     alone = Q(stands_alone=True, is_withdrawn=False) & (Q(owner=instructor) | Q(is_shared=True))
     in_own_lesson = Q(lesson__held_by=instructor) | Q(lesson__published__author=instructor)
-    return Question.objects.filter(Q(pk__in=select_public(instructor)) | alone | in_own_lesson)
+    by_site = Q(uid__startswith=f"{changes.TYPE_NAME}_")  # see `homework_questions`
+    public = Q(pk__in=select_public(instructor))
+    return Question.objects.filter(public | alone | in_own_lesson | by_site)
 
 
 def filter_questions(questions: QuerySet[Question], criteria: Criteria) -> QuerySet[Question]:

@@ -11,6 +11,7 @@ from labs.engine.events import FaultEvent, MessageEvent
 from labs.exercises import patterns, registry
 from labs.exercises.case_run import CaseRun
 from labs.exercises.cases import Case, Fault, Trigger
+from labs.exercises.changes.pools import find_alternative
 from labs.exercises.judge import draw_case, judge
 from labs.exercises.steps import ask, away
 from labs.exercises.story import tell_story
@@ -29,6 +30,10 @@ DESIGNS = {
     path.stem: (exercise, exercise.starter.replaced(((exercise.starter.text, path.read_text()),)))
     for slug, exercise in EXERCISES.items()
     for path in sorted(Path(__file__).with_name("designs").glob(f"{slug.replace('-', '_')}_*.py"))
+} | {
+    f"{slug}_alternative": (exercise, program)
+    for slug, exercise in EXERCISES.items()
+    if (program := find_alternative(exercise))
 }
 RIGHT = DESIGNS | {slug: (exercise, exercise.reference) for slug, exercise in EXERCISES.items()}
 

@@ -3,8 +3,8 @@
 import pytest
 
 from academy.operations.bench import mutants
-from academy.operations.bench.mutations import make_mutants
 from labs.exercises import registry
+from labs.exercises.mutations import make_mutants
 
 pytestmark = pytest.mark.quick
 

@@ -8,12 +8,11 @@ import pytest
 from labs.exercises import registry
 from labs.exercises.case_run import CaseRun
 from labs.exercises.cases import Call, Case
+from labs.exercises.changes.pools import find_alternative
 from labs.exercises.judge import judge
 from tests.exercise_cases import abridge
 
 pytestmark = pytest.mark.quick
-
-DESIGNS = Path(__file__).with_name("designs")
 
 
 def first_broken_rule(exercise, source):
@@ -22,16 +21,11 @@ def first_broken_rule(exercise, source):
     return next((violation.rule.name for run in runs if (violation := run.violation())), None)
 
 
-def design(exercise):
-    text = (DESIGNS / f"{exercise.slug}_plain.py").read_text()
-    return exercise.starter.replaced(((exercise.starter.text, text),))
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("slug", ["lock", "register", "consumer", "cache"])
 def test_a_plain_design_holds_and_reaches_bronze(slug):
     exercise = registry.find(slug)
-    verdict = judge(abridge(exercise), design(exercise))
+    verdict = judge(abridge(exercise), find_alternative(exercise))
     assert (verdict.outcome, verdict.tier) == ("holds", "Bronze"), verdict
 
 
@@ -77,7 +71,7 @@ def test_a_lazy_handler_is_refused(slug, type, answer, rule):
 
 def test_a_token_may_have_any_size():
     lock = registry.find("lock")
-    text = (DESIGNS / "lock_wide_tokens.py").read_text()
+    text = (Path(__file__).with_name("designs") / "lock_wide_tokens.py").read_text()
     source = lock.starter.replaced(((lock.starter.text, text),))
     run = CaseRun(lock, source, lock.tests[0].case(1), watching=True)
     assert run.violation() is None and run.history.ok("release")[0].value > 2**64
@@ -96,4 +90,4 @@ def test_an_acquire_may_lose_a_race_with_the_release_of_an_expired_lease():
 def test_a_release_that_checks_and_then_writes_is_refused():
     lock = registry.find("lock")
     blind = ('"cas", key=msg.key, old=lock, new', '"write", key=msg.key, value')
-    assert first_broken_rule(lock, design(lock).replaced((blind,))) == "one-holder"
+    assert first_broken_rule(lock, find_alternative(lock).replaced((blind,))) == "one-holder"

@@ -15,13 +15,13 @@ from random import Random
 
 import yaml
 
-from academy.operations.bench.mutations import Mutant, make_mutants
 from academy.operations.launch.errors import LaunchError
 from labs import exercises
 from labs.exercises import patterns, registry
 from labs.exercises.case_run import CaseRun
 from labs.exercises.definition import Exercise
 from labs.exercises.judge import draw_case
+from labs.exercises.mutations import Mutant, make_mutants
 from labs.exercises.rules import Undecided
 from labs.sandbox.student.programs import Interrupted
 

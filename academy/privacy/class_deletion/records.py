@@ -23,6 +23,7 @@ VIA_ITEM = "item__attempt__school_class"
 # The path to the class, for the models that have no `school_class` of their own.
 PATHS = {
     "classes.SchoolClass": "pk",
+    "exercises.ProgramQuestion": "schedule__school_class",
     "exercises.Submission": VIA_ITEM,
     "quizzes.AnswerFile": VIA_ITEM,
     "quizzes.AttemptItem": "attempt__school_class",

@@ -26,6 +26,7 @@ from academy.quizzes.attempts import prerendering, question_selection
 from academy.quizzes.models import Attempt, PreparedItem, PreparedPaper, QuizSchedule
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.policy import Policy
+from academy.quizzes.signals import paper_taken
 from labs.engine.definition import ENGINE_VERSION
 from labs.queries import compile_once, fetch_rows, match_any
 from labs.releases import installed
@@ -67,6 +68,7 @@ class Recipe:
     schedule: QuizSchedule
     rules: Policy  # with every version pinned, so that a paper agrees with the digest
     digest: str
+    types: frozenset[str]  # of its questions
 
 
 def read_recipe(schedule: QuizSchedule) -> Recipe:
@@ -81,13 +83,14 @@ def read_recipe(schedule: QuizSchedule) -> Recipe:
         [ENGINE_VERSION, prerendering.identify_renderer()],
     ]
     digest = blake2b(json.dumps(inputs, sort_keys=True).encode(), digest_size=16).hexdigest()
-    return Recipe(schedule, replace(rules, kept_versions=versions), digest)
+    types = frozenset(kind for *_, kind, _ in current)
+    return Recipe(schedule, replace(rules, kept_versions=versions), digest, types)
 
 
 @compile_once
 def _list_current(uids: list[str]) -> QuerySet[Question, Any]:
     rows = Question.objects.filter(match_any("uid", uids, "text"), current__isnull=False)
-    columns = ("uid", "current", "current__has_fixed_key", "current__spec__lab")
+    columns = ("uid", "current", "current__has_fixed_key", "type", "current__spec__lab")
     return rows.order_by("pk").values_list(*columns)
 
 
@@ -129,6 +132,7 @@ def save_with_paper(attempt: Attempt, schedule: QuizSchedule) -> None:
         attempt.pk = deal_paper(recipe, attempt.seed, is_claimed=True).pk
     attempt.save(force_insert=True)
     fetch_rows(COPY_ITEMS, given=[attempt.pk])
+    paper_taken.send(Attempt, attempt=attempt, schedule=schedule, types=recipe.types)
 
 
 def claim_paper(recipe: Recipe) -> tuple[uuid.UUID, str] | None:

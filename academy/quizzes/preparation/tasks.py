@@ -13,6 +13,7 @@ from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.preparation import paper_stock
+from academy.quizzes.signals import exams_coming
 from labs import clock
 from labs.engine.errors import LabError
 from labs.live import crashes
@@ -59,6 +60,7 @@ def order_papers() -> None:
     for schedule in upcoming:
         if str(schedule.pk) not in queued and paper_stock.count_missing(schedule):
             deal_papers.enqueue(schedule.pk, sender=f"class:{schedule.school_class_id}")
+    exams_coming.send(QuizSchedule, schedules=upcoming)
 
 
 def start_filling() -> None:

@@ -10,7 +10,9 @@ from academy.quizzes.pages import assignments
 from academy.quizzes.pages.presentation import Row
 from academy.quizzes.schedules import visibility
 from lessons.content.route_lines import Kind, Line
+from lessons.item_bank import homework_questions
 from lessons.item_bank.task_quizzes import name_quiz
+from lessons.models import Quiz
 
 register = template.Library()
 
@@ -27,6 +29,11 @@ def find_homework(attempt: Attempt) -> Copy | None:
     """The student's best answers so far, if this attempt's quiz is their open homework."""
     own = visibility.list_open_homework(attempt.user, attempt.quiz.name)
     return Copy(own[0], attempt.user_id) if own else None
+
+
+@register.filter
+def locate_exam_practice(quiz: Quiz) -> str:
+    return homework_questions.locate_practice(quiz.line)
 
 
 @register.filter

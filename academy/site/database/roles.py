@@ -15,6 +15,7 @@ from django.db import connection, transaction
 GRANTS = {
     "accounts_user": "SELECT (id, is_guest), UPDATE (date_joined)",
     "exercises_achievement": "SELECT, INSERT",
+    "exercises_programquestion": "SELECT, UPDATE (is_done, dealt)",
     "exercises_storedmodule": "SELECT",
     "exercises_submission": "SELECT, UPDATE (state, progress, verdict, run_id, story)",
     "jobs_job": "SELECT, UPDATE (claim, tries, due_at, turn_at), DELETE",

@@ -159,6 +159,7 @@ class Command(BaseCommand):
         from lessons.course.outlines import list_cut_short
         from lessons.diagrams.store import refresh_drawings
         from lessons.item_bank import borrowing, question_store, quiz_changes, task_quizzes
+        from lessons.item_bank.homework_questions import publish_change_questions
         from lessons.models import Lesson
         from lessons.publishing import importing
         from lessons.search import indexing
@@ -192,6 +193,7 @@ class Command(BaseCommand):
         for lesson, line in list_cut_short():
             self.stderr.write(f"Warning: readers do not see all of {lesson}. Correct line {line}.")
         task_quizzes.refresh_quizzes()
+        publish_change_questions()
         refresh_drawings()
         for file in valid:  # only now does the bank have the questions of all files
             for problem in borrowing.refresh_references(file.number):

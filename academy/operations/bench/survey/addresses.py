@@ -153,6 +153,7 @@ def find_values(school_class: SchoolClass, student: User) -> dict[str, Values]:
         "/mistakes/": {"request_id": report.pk},
         "/runs/": {"run_id": runs[0].pk, "a": runs[0].pk, "b": runs[1].pk},
         "/exercises/": {"slug": opening.EXERCISE, "id": find_id(submissions)},
+        "/exercises/<slug>/changes/": {"slug": "counter", "slot": 1},
         "/exercises/<slug>/versions/": {"id": find_id(versions)},
         "/studio/": {"slug": chapter, "id": design.pk, "key": design.share_key},
         "/on-call/": {"slug": projects.OPEN_INCIDENT},
