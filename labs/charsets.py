@@ -1,29 +1,42 @@
-"""Turns the bytes of people's files into text. Any encoding but Unicode is a guess, and a note
-says so.
+"""Turns the bytes of people's files into text, with one call of chardet. Any encoding but Unicode
+is a guess, which a preview lets people change.
 """
 
 import re
 from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import dataclass
 
 UNICODE = (
     *("ascii", "utf-8", "utf-8-sig", "utf-16", "utf-32"),
     *("utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"),
 )
 # What Windows, macOS and spreadsheets save. Each rarer candidate makes short files harder to read.
-GUESSES = {
-    **{f"cp{page}": f"Windows-{page}" for page in (874, 932, 949, 1250, 1251, 1252)},
-    **{f"cp{page}": f"Windows-{page}" for page in (1253, 1254, 1255, 1256)},
-    "gb18030": "GB 18030",
-    "big5hkscs": "Big5",
-    "iso8859-15": "Latin-9",
-    "mac-roman": "Mac Roman",
+NAMES = {
+    "cp1252": "Western European (Windows-1252)",
+    "iso8859-1": "Western European (Latin-1)",
+    "iso8859-15": "Western European (Latin-9)",
+    "mac-roman": "Western European (Mac Roman)",
+    "cp850": "Western European (DOS 850)",
+    "cp1250": "Central European (Windows-1250)",
+    "cp1254": "Turkish (Windows-1254)",
+    "cp1251": "Cyrillic (Windows-1251)",
+    "cp1253": "Greek (Windows-1253)",
+    "cp1255": "Hebrew (Windows-1255)",
+    "cp1256": "Arabic (Windows-1256)",
+    "cp874": "Thai (Windows-874)",
+    "cp932": "Japanese (Shift JIS)",
+    "cp949": "Korean (Windows-949)",
+    "gb18030": "Simplified Chinese (GB 18030)",
+    "big5hkscs": "Traditional Chinese (Big5)",
 }
-DOS = {"cp850": "The old DOS code page 850"}  # which only spreadsheets still offer
-VALUE = re.compile(r'[^,;|\t\r\n"]+')
-# chardet takes no hint about the language, and finds none in a short list of names. It misreads
-# small Windows-1252 rosters three times as often unless they end with an English sentence.
-SENTENCE = b"\nThese are the names of the students in the class.\n"
-OTHER_SCRIPT = re.compile(rb"\0|[\x80-\xff]{3}")  # or UTF-16, for which that hint would be wrong
+CHOICES = NAMES | {
+    "iso8859-2": "Central European (Latin-2)",
+    "cp1257": "Baltic (Windows-1257)",
+    "cp1258": "Vietnamese (Windows-1258)",
+}
+VALUE = re.compile(r'[^,;|\t\r\n"<>]+')
+EXAMPLE_LENGTH_MAX = 40
 NOT_TEXT = "This line has characters that are not text."
 
 
@@ -33,6 +46,13 @@ class Undecodable(ValueError):
     def __init__(self, line: int, what: str) -> None:
         super().__init__(what)
         self.line = line
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Guess:
+    encoding: str
+    notes: list[str]  # none once somebody has chosen the encoding
+    choices: list[tuple[str, str]]  # each encoding that fits, and a label with the example in it
 
 
 def detect_encoding(data: bytes, candidates: Iterable[str]) -> str | None:
@@ -45,14 +65,11 @@ def detect_encoding(data: bytes, candidates: Iterable[str]) -> str | None:
     return found["encoding"]
 
 
-def decode(data: bytes, *, prose: bool = False) -> tuple[str, str]:
-    """The text, and a note if its encoding was guessed. Raises Undecodable.
-
-    `prose` says that the file is a document and not a table.
+def decode(data: bytes, chosen: str = "") -> tuple[str, Guess | None]:
+    """The text, and the guess unless it is Unicode. `chosen` is one of a guess's choices. Raises
+    Undecodable.
     """
-    guesses = GUESSES if prose else GUESSES | DOS
-    hint = b"" if prose or OTHER_SCRIPT.search(data) else SENTENCE
-    encoding = detect_encoding(data + hint, [*UNICODE, *guesses])
+    encoding = chosen if chosen in CHOICES else detect_encoding(data, [*UNICODE, *NAMES])
     if encoding is None:
         raise Undecodable(data.count(b"\n", 0, max(data.find(0), 0)) + 1, NOT_TEXT)
     try:
@@ -63,42 +80,37 @@ def decode(data: bytes, *, prose: bool = False) -> tuple[str, str]:
         what = f"The file's encoding is {name}, but this line is not {name}."
         raise Undecodable(line, what) from None
     if encoding in UNICODE or text.isascii():
-        return text, ""
-    refuse_mixture(data)
+        return text, None
     example = choose_example(text, encoding)
-    return text, (
-        f"The file does not say its encoding. {guesses[encoding]} is a guess, which gives "
-        f"“{example:.200}”. If that is wrong, save the file as UTF-8."
+    note = (
+        f"The file does not say its encoding. {CHOICES[encoding]} is a guess, which gives "
+        f"“{example}”. If that is wrong, choose another in the preview, or save the file as UTF-8."
     )
+    choices = list_choices(data, example.encode(encoding, "replace"))
+    return text, Guess(encoding=encoding, notes=[] if chosen else [note], choices=choices)
 
 
 def choose_example(text: str, encoding: str) -> str:
     """If possible a value that Windows-1252 spells otherwise, because it shows a wrong guess."""
-    values = (value.strip() for value in VALUE.findall(text) if not value.isascii())
-    return max(
+    values = (value for value in VALUE.findall(text) if not value.isascii())
+    value: str = max(
         values, key=lambda one: one.encode(encoding, "replace") != one.encode("cp1252", "replace")
     )
+    first = next(at for at, sign in enumerate(value) if not sign.isascii())
+    start = value.rfind(" ", 0, max(0, first - EXAMPLE_LENGTH_MAX // 2)) + 1
+    return value[start : start + EXAMPLE_LENGTH_MAX].strip()
+
+
+def list_choices(data: bytes, example: bytes) -> list[tuple[str, str]]:
+    choices = []
+    for encoding, name in CHOICES.items():
+        with suppress(UnicodeDecodeError):
+            data.decode(encoding)
+            choices.append((encoding, f"{example.decode(encoding, 'replace')} – {name}"))
+    return choices
 
 
 def require_text(text: str) -> str:
     if found := re.search("[\0\ud800-\udfff]", text):
         raise Undecodable(text.count("\n", 0, found.start()) + 1, NOT_TEXT)
     return text
-
-
-def refuse_mixture(data: bytes) -> None:
-    """No single encoding reads a file in which two programs have written."""
-    lines = {
-        at: is_utf_8(line) for at, line in enumerate(data.split(b"\n"), 1) if not line.isascii()
-    }
-    if any(lines.values()) and not all(lines.values()):
-        first = next(at for at, is_valid in lines.items() if not is_valid)
-        raise Undecodable(first, "This line is not UTF-8, but others are.")
-
-
-def is_utf_8(line: bytes) -> bool:
-    try:
-        line.decode()
-    except UnicodeDecodeError:
-        return False
-    return True

@@ -141,9 +141,10 @@ def match_by_number(enrolment: Membership) -> None:
     school_class, number = enrolment.school_class, enrolment.student_number
     if enrolment.agreed_at is None or not is_student_number(number):
         return
-    lines = school_class.invitations.filter(student_number=number)
+    is_same = Q(student_number__regex=f"^0*{re.escape(number.lstrip('0'))}$")  # zeros get lost
+    lines = school_class.invitations.filter(is_same)
     guessed = lines.filter(is_guessed=True, used_by__isnull=False).values("used_by")
-    owners = school_class.memberships.filter(student_number=number).exclude(pk__in=guessed)
+    owners = school_class.memberships.filter(is_same).exclude(pk__in=guessed)
     if lines.count() == 1 and list(owners) == [enrolment]:
         for found in lines.filter(UNPROVEN).exclude(ruled_out=enrolment):
             if not Vacancies(school_class).find_for_line(found, enrolment.user):

@@ -20,11 +20,12 @@ OF_ROSTER = {
 }
 ACCOMMODATION = ("time_factor", "extra_attempts", "extra_days")
 OF_RULES = {"section", *ACCOMMODATION}
-ALL = (*OF_ROSTER, *ACCOMMODATION)
+ALL = (*OF_ROSTER, "roster_name", *ACCOMMODATION)
 EXPORTED = ("student_number", "first_name", "last_name", "section")
 # What an enrolment loses with its account. The section stays, because late penalties depend on it.
 ERASED = {
     "listed_as": "",
+    "roster_name": "",
     "student_number": "",
     "first_name": "",
     "last_name": "",

@@ -17,15 +17,18 @@ from django.core.validators import validate_email
 
 from academy import tables
 from academy.classes import names
-from academy.classes.roster_headings import ColumnPositions, places
+from academy.classes.roster_headings import REPEATABLE, ROLES, ColumnPositions, guess_roles, places
 from academy.classes.roster_status import is_enrolled
 from academy.tables import Problem, export
 from academy.tables.limits import PROBLEMS_MAX
 from academy.tables.notes import lines, listed
-from academy.tables.summaries import is_closing, is_footer, is_summary
+from academy.tables.preview import GUESSED, Choices, Preview, build_preview
+from academy.tables.reader import report_unknown
+from academy.tables.summaries import is_closing, is_footer, is_summary, is_test_student
 
 BYTES_MAX = tables.UPLOAD.size_bytes
 NAME_MAX = 150
+COUNT_DIGITS_MAX = 4  # a longer number is a student's, and not a total
 STATUS_MAX = 40  # characters that a message quotes
 # The fields of a row, and what messages call them.
 COLUMNS = {
@@ -42,6 +45,7 @@ HEADINGS = tables.Headings(
     wanted="column username or email",
     example="username,email,name",
     may_end_early=True,
+    may_be_unknown=True,
 )
 DASHES = {"-", "–", "—"}
 BREAK = re.compile(r"\s*[\t\r\n]\s*")  # in a cell of a spreadsheet
@@ -75,16 +79,29 @@ class Roster:
     left_out: Sequence[Row] = ()  # because of their status
     notes: Sequence[str] = ()  # what the person who brings the file should check
     problems: Sequence[Problem] = ()  # one is enough, and nobody is taken
+    preview: Preview | None = None  # if it is a table
 
 
-def read(data: bytes | str) -> Roster:
+def read(data: bytes | str, choices: Choices = GUESSED) -> Roster:
     """Everybody in a file, once."""
+    data, preview = data.encode() if isinstance(data, str) else data, None
     try:
-        table = tables.read(data.encode() if isinstance(data, str) else data, HEADINGS)
+        table = tables.read(data, HEADINGS, encoding=choices.encoding)
+        preview = build_preview(data, table, guess_roles(table.heads), ROLES, choices)
+        preview.require_distinct(REPEATABLE)
+        return replace(collect_people(table, locate_people(table, preview.roles)), preview=preview)
     except tables.TableRefused as refused:
-        return Roster(problems=refused.problems)
-    where = places(table.heads)
-    assert where is not None, "HEADINGS knows no row without them"
+        return Roster(problems=refused.problems, preview=preview)
+
+
+def locate_people(table: tables.Table, roles: Sequence[str] = ()) -> ColumnPositions:
+    """Raises TableRefused."""
+    if (where := places(table.heads, roles)) is None:
+        raise tables.TableRefused(report_unknown(table.line, table.heads, HEADINGS))
+    return where
+
+
+def collect_people(table: tables.Table, where: ColumnPositions) -> Roster:
     found = People()
     for row in table.rows:
         found.add(row.line, row.cells, where)
@@ -125,7 +142,8 @@ class People:
 
     def add(self, line: int, cells: Sequence[str], where: ColumnPositions) -> None:
         row = row_of(line, cells, where)
-        is_row_of_table = is_summary(row.name) and (where.is_canvas or not row.label)
+        is_row_of_table = is_test_student(row.name) and where.is_canvas
+        is_row_of_table |= is_summary(row.name) and not row.label
         is_row_of_table |= is_footer(row.username) and not row.email
         if is_row_of_table or closes_the_list(cells, where) or not (row.label or row.name):
             self.not_people.append(line)
@@ -216,6 +234,9 @@ def row_of(line: int, cells: Sequence[str], where: ColumnPositions) -> Row:
 
 def closes_the_list(cells: Sequence[str], where: ColumnPositions) -> bool:
     """A row such as "Total, 25". Its label may stand in a column that is not read."""
+    number = identifier(cells, where.number)
+    if number.isdecimal() and len(number) > COUNT_DIGITS_MAX:
+        return False
     person = [cells[at] for at in sorted(where.used)]
     return is_closing(person) or is_closing([next(filter(None, cells), ""), *person])
 

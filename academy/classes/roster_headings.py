@@ -13,7 +13,8 @@ HEADINGS = {
         SIS_Login_ID NetID benutzername benutzer anmeldename nutzername benutzerkennung kennung
         nom_d'utilisateur identifiant identifiant_de_connexion utilisateur
         nombre_de_usuario nombre_usuario usuario""",
-    "number": """ID_number student_ID student_number SIS_User_ID SIS_ID
+    "sis": "SIS_ID SIS_User_ID Student_SIS_ID User_SIS_ID",  # beside Canvas's own "Student ID"
+    "number": """ID_number student_ID student_number SID
         student_no student_nr student_num student_ID_number matriculation_number matric_no
         registration_number roll_number roll_no EMPLID Banner_ID campus_ID university_ID
         UIN OrgDefinedId
@@ -48,12 +49,24 @@ HEADINGS = {
         apellidos_y_nombre apellidos,_nombre""",
     "name": "name nom nombre",
     "first": """first_name first_names given_name given_names forename forenames
-        student_first_name legal_first_name
+        student_first student_first_name legal_first_name
         vorname vornamen rufname prénom prénoms nombres nombre(s)""",
     "last": """last_name last_names surname surnames family_name student_last_name legal_last_name
-        nachname familienname zuname nom_de_famille noms_de_famille
+        student_last nachname familienname zuname nom_de_famille noms_de_famille
         apellido apellidos apellido_1 apellido_2 primer_apellido segundo_apellido""",
 }
+
+# What a column can be taken for.
+IDENTIFYING = {
+    "username": "user name",
+    "email": "email address",
+    "number": "student number",
+    "name": "full name",
+    "first": "first name",
+    "last": "last name",
+}
+ROLES = IDENTIFYING | {"section": "section", "status": "enrolment status"}
+REPEATABLE = ("first", "last", "status")
 
 
 def key(heading: str) -> str:
@@ -89,40 +102,62 @@ class ColumnPositions:
         return {at for at in places if at is not None}
 
 
-def places(heads: Sequence[str]) -> ColumnPositions | None:
-    """None where no column tells people apart."""
+def guess_roles(heads: Sequence[str]) -> list[str]:
+    """For each column one of ROLES, or ""."""
     keys = [key(heading) for heading in heads]
     found: dict[str, list[int]] = {kind: [] for kind in HEADINGS}
     kinds = KINDS | SHORT if SHORT.keys() <= set(keys) else KINDS
     for at, heading in enumerate(keys):
         if kind := kinds.get(heading):
             found["number" if kind == "student" and "#" in heads[at] else kind].append(at)
-    # "ID" is a registrar's student number, but in Canvas it is the key of its own database.
-    is_canvas = CANVAS in keys or keys[:3] == CANVAS_WITHOUT_SIS
-    ids = [] if is_canvas else found["id"]
     is_named = any(found[kind] for kind in ("full", "sortable", "name", "first", "last"))
-    is_login = is_named or not found["email"]  # else "Student" has names
-    username = first(found["username"] or found["number"] or found["student"] * is_login)
-    if username is None and not found["email"]:
-        username = first(ids * is_named)
-        if username is None:
-            return None
+    numbers = found["sis"] or found["number"]
+    is_login = not numbers and (is_named or not found["email"])  # else "Student" has names
+    usernames = (found["username"] or found["student"] * is_login)[:1]
+    # "ID" is a registrar's student number, but in Canvas it is the key of its own database.
+    is_id_used = (usernames or found["email"] or is_named) and not is_of_canvas(heads)
     names, firsts, lasts = found["name"], found["first"], found["last"]
     if names and bool(firsts) != bool(lasts):  # "Name, Vorname" and "Nombre, Apellidos"
         firsts, lasts, names = firsts or names, lasts or names, []
-    sortable = [at for at in found["sortable"] + found["student"] if at != username]
-    plain = found["full"] or names
+    sortable = [at for at in found["sortable"] + found["student"] if at not in usernames]
+    taken = {
+        "username": usernames,
+        "email": found["email"][:1],
+        "number": (numbers or found["id"] * bool(is_id_used))[:1],
+        "name": (found["full"] or names or sortable)[:1],
+        "first": firsts,
+        "last": lasts,
+        "section": (found["section"] or found["group"])[:1],
+        "status": found["status"],
+    }
+    roles = {at: role for role, columns in taken.items() for at in columns}
+    return [roles.get(at, "") for at in range(len(heads))]
+
+
+def is_of_canvas(heads: Sequence[str]) -> bool:
+    keys = [key(heading) for heading in heads]
+    return CANVAS in keys or keys[:3] == CANVAS_WITHOUT_SIS
+
+
+def places(heads: Sequence[str], roles: Sequence[str] = ()) -> ColumnPositions | None:
+    """By these roles, or else by the guessed ones. None where no column tells people apart."""
+    roles = roles or guess_roles(heads)
+    found = {role: [at for at, own in enumerate(roles) if own == role] for role in ROLES}
+    if not (found["username"] or found["number"] or found["email"]):
+        return None
+    kinds = [KINDS.get(key(heading)) for heading in heads]
+    logins = [at for at in found["number"] if kinds[at] != "id" or not found["email"]]
     return ColumnPositions(
-        username=username,
+        username=first(found["username"] or logins),
         email=first(found["email"]),
-        name=first(plain or sortable),
-        number=first(found["number"] or ids),
-        section=first(found["section"] or found["group"]),
-        firsts=firsts,
-        lasts=lasts,
+        name=first(found["name"]),
+        number=first(found["number"]),
+        section=first(found["section"]),
+        firsts=found["first"],
+        lasts=found["last"],
         statuses=found["status"],
-        is_sortable=not plain,
-        is_canvas=is_canvas,
+        is_sortable=not any(kinds[at] in ("full", "name") for at in found["name"]),
+        is_canvas=is_of_canvas(heads),
     )
 
 

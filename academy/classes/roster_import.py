@@ -2,13 +2,13 @@
 role changes.
 
 A line is about the member who was bound to it before (`matching`), or else the one with its student
-number. Its name and details are the student's from then on; an empty cell changes nothing, and
-staff of the class keep what they have there. Any other line becomes an invitation, whoever has its
-user name here.
+number. Its name and details are the student's from then on; an empty cell changes nothing, a name
+that was corrected here stays until the roster's changes, and staff of the class keep what they have
+there. Any other line becomes an invitation, whoever has its user name here.
 """
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -21,6 +21,7 @@ from academy.classes import matching, member_details, member_names, members, sec
 from academy.classes.admission import enrolling, hold_attempts, new_enrolment
 from academy.classes.models import Invitation, JoinMethod, Membership, Role, SchoolClass, Section
 from academy.classes.roster import Row, quoted, shared_numbers
+from academy.classes.student_numbers import Spellings
 from academy.classes.vacancies import Vacancies
 from academy.site.refusals import Refused
 from academy.tables.notes import listed
@@ -57,6 +58,7 @@ class Known:
     invited: dict[str, Invitation]
     typed: dict[str, Membership]  # by the user names and addresses of accounts, which prove nothing
     numbered: dict[str, Membership | Invitation]  # by student numbers that tell people apart
+    spellings: Spellings  # of all these
     removed: set[int]  # accounts that an instructor removed
     vacated: Vacancies
 
@@ -64,12 +66,16 @@ class Known:
 def plan(school_class: SchoolClass, rows: Sequence[Row]) -> list[Plan]:
     """In the order of the file. Names are compared as at log-in: without regard to case."""
     owners = domains.find_owners({name for row in rows for name in list_names(row)})
-    known = known_in(school_class, shared_numbers(rows))
+    known = known_in(school_class, rows)
     spelt = sections.choose_spellings(school_class, (row.section for row in rows))
     return [
         planned(replace(row, section=spelt[row.section]), look_up(row, owners), known)
-        for row in rows
+        for row in (respell(row, known.spellings.restore) for row in rows)
     ]
+
+
+def respell(row: Row, spell: Callable[[str], str]) -> Row:
+    return replace(row, username=spell(row.username), student_number=spell(row.student_number))
 
 
 def list_names(row: Row) -> list[str]:
@@ -80,7 +86,7 @@ def look_up(row: Row, people: Mapping[str, Any]) -> Any:
     return next((people[name] for name in list_names(row) if name in people), None)
 
 
-def known_in(school_class: SchoolClass, shared: Sequence[str]) -> Known:
+def known_in(school_class: SchoolClass, rows: Sequence[Row]) -> Known:
     enrolments = {
         enrolment.pk: enrolment
         for enrolment in school_class.memberships.select_related("user", "section")
@@ -97,8 +103,11 @@ def known_in(school_class: SchoolClass, shared: Sequence[str]) -> Known:
             elif one.used_by_id in former:
                 recognised.setdefault(value, former[one.used_by_id])
     people: list[Membership | Invitation] = [*enrolments.values(), *dict.fromkeys(invited.values())]
-    uses = Counter([*shared, *(one.student_number for one in people)])
+    numbers = [one.student_number for one in people]
+    uses, in_file = Counter([*shared_numbers(rows), *numbers]), {row.student_number for row in rows}
     return Known(
+        # A number that the file spells as the class does belongs to that line alone.
+        spellings=Spellings({*numbers, *recognised, *invited} - in_file),
         numbered={
             one.student_number: one
             for one in people
@@ -119,6 +128,7 @@ def known_in(school_class: SchoolClass, shared: Sequence[str]) -> Known:
 
 
 def find_person(row: Row, known: Known) -> Membership | Invitation | None:
+    row = respell(row, known.spellings.find)
     person: Membership | Invitation | None = (
         look_up(row, known.recognised)
         or look_up(row, known.invited)
@@ -130,6 +140,7 @@ def find_person(row: Row, known: Known) -> Membership | Invitation | None:
 
 def planned(row: Row, owner: User, known: Known) -> Plan:
     person = find_person(row, known)
+    row = keep_correction(row, person) if person else row
     if isinstance(person, Membership):
         if person.user_id in known.enrolments:
             return of_member(row, person)
@@ -152,6 +163,19 @@ def planned(row: Row, owner: User, known: Known) -> Plan:
             f"whether that is the same person."
         )
     return Plan(row=row, kind="invites", text=text)
+
+
+def keep_correction(row: Row, person: Membership | Invitation) -> Row:
+    """If the roster gives the same name as last time, it fills only the names that are missing."""
+    if row.name != person.roster_name or not row.name:
+        return row
+    name = person.listed_as if isinstance(person, Membership) else person.name
+    return replace(
+        row,
+        name=name or row.name,
+        first_name=person.first_name or row.first_name,
+        last_name=person.last_name or row.last_name,
+    )
 
 
 def of_owner(row: Row, owner: User, known: Known) -> Plan:
@@ -255,6 +279,7 @@ def apply(school_class: SchoolClass, rows: Sequence[Row]) -> dict[str, int]:
     for enrolment in held.memberships.agreed().filter(user__in=bound).select_related("user"):
         matching.arrived(enrolment)
     remember_lines(held, [one for one in plans if one.enrolment])
+    remember_names(plans, rows)
     return counts(plans)
 
 
@@ -282,6 +307,18 @@ def remember_lines(school_class: SchoolClass, plans: Sequence[Plan]) -> None:
     bulk.update_rows(renamed)
 
 
+def remember_names(plans: Sequence[Plan], rows: Sequence[Row]) -> None:
+    """Also where nothing else changes, so that a later correction can be told from the roster's."""
+    people = [one.enrolment or one.invitation for one in plans]
+    for model in (Membership, Invitation):
+        changed = [
+            model(pk=person.pk, roster_name=row.name)
+            for person, row in zip(people, rows, strict=True)
+            if isinstance(person, model) and row.name not in ("", person.roster_name)
+        ]
+        model._base_manager.bulk_update(changed, ["roster_name"], batch_size=500)
+
+
 def counts(plans: Sequence[Plan]) -> dict[str, int]:
     """How many of each kind."""
     return {kind: sum(one.kind == kind for one in plans) for kind in KINDS}
@@ -301,10 +338,12 @@ def write_invitations(
     for one in plans:
         row, fields = one.row, details(one.row, named)
         if one.kind in NEW_LINES and one.enrolment is None:
-            fields |= {"name": row.name, "username": row.username}
+            fields |= {"name": row.name, "roster_name": row.name, "username": row.username}
             created.append(Invitation(school_class=school_class, **fields))
         elif line := one.invitation:
-            names = {"name": row.name or line.name, "username": read_username(row) or line.username}
+            is_number = line.username == line.student_number != ""  # which may get its zeros back
+            username = row.username if is_number else read_username(row)
+            names = {"name": row.name or line.name, "username": username or line.username}
             changed.append((line, names | fields))
     bulk.create_rows(created)
     bulk.update_rows(changed)

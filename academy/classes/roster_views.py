@@ -16,7 +16,9 @@ from academy.classes.invitation_views import show_new_links
 from academy.classes.models import SchoolClass
 from academy.classes.staff_views import review_moves
 from academy.site.refusals import Refused
+from academy.tables import UPLOAD
 from academy.tables.downloads import Cell, download
+from academy.tables.preview import receive_choices, receive_file
 
 # What happens to people, before and after it is done.
 WOULD = {
@@ -50,7 +52,7 @@ def upload(request: HttpRequest, pk: int) -> HttpResponse:
         return page_of(request, found)
     read = read_roster(request)
     if read.problems:
-        return page_of(request, found, problems=read.problems)
+        return page_of(request, found, problems=read.problems, preview=read.preview)
     if request.POST.get("do") == "apply":
         return apply(request, found, read)
     plans = roster_import.plan(found, read.rows) + roster_import.left_out(found, read.left_out)
@@ -59,21 +61,22 @@ def upload(request: HttpRequest, pk: int) -> HttpResponse:
         found,
         plans=sorted(plans, key=lambda one: (one.kind in ("stays", "waits"), one.row.line)),
         notes=read.notes,
+        preview=read.preview,
         details=any(row.student_number or row.last_name or row.section for row in read.rows),
         text=roster.text_of(read.rows),
     )
 
 
 def read_roster(request: HttpRequest) -> roster.Roster:
-    if (file := request.FILES.get("file")) is not None:
-        return roster.read(file.read(roster.BYTES_MAX + 1))
+    if (data := receive_file(request, UPLOAD)) is not None:
+        return roster.read(data, receive_choices(request))
     if "addresses" in request.POST:
         return typed_roster.read(request.POST["addresses"].strip("\r\n"))
     return roster.read(request.POST.get("text", ""))
 
 
 def page_of(request: HttpRequest, found: SchoolClass, **what: Any) -> HttpResponse:
-    status = 400 if what.get("problems") else 200
+    status = 400 if what.get("problems") and "HX-Request" not in request.headers else 200
     plans = what.get("plans", [])
     left = sum(one.kind == "left" for one in plans)
     counts = told(roster_import.counts(plans) | {"left": left}, WOULD)

@@ -66,11 +66,8 @@ def override_cells(
         raise Refused("Give a reason. It is kept with each number and the student can read it.")
     events = []
     for user, column, points in marks:
-        if points is not None and not 0 <= points <= column.points:
-            raise Refused(
-                f"{column}: expected a number from 0 to "
-                f"{cell_values.format_exact(column.points)}; got {points}."
-            )
+        if points is not None:
+            cell_values.require_in_range(column, points)
         events.append(
             GradebookEvent(
                 school_class=school_class,

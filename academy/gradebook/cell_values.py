@@ -21,6 +21,7 @@ from academy.classes import members
 from academy.classes.models import Membership, Role, SchoolClass
 from academy.gradebook import categories, paper_marks, results, signals
 from academy.gradebook.models import COLUMNS_MAX, Column, GradebookEvent
+from academy.gradebook.numbers import EXTRA_CREDIT_FACTOR
 from academy.quizzes.attempts import deadlines
 from academy.quizzes.marking import marks
 from academy.quizzes.models import Attempt, Mode, QuizSchedule
@@ -330,6 +331,16 @@ def aggregate_scores(aggregate: str, fractions: list[Decimal]) -> Decimal:
     return max(fractions)
 
 
+def require_in_range(column: Column, points: Decimal | None) -> None:
+    """Raises Refused. It is for the forms to ask whether extra credit is meant."""
+    most = column.points * EXTRA_CREDIT_FACTOR
+    if points is None or not 0 <= points <= most:
+        raise Refused(
+            f"Expected a number from 0 to {format_exact(most)} for {column}; got "
+            f"{points if points is not None else 'nothing'}."
+        )
+
+
 def record_decision(
     column: Column,
     user: User,
@@ -344,11 +355,8 @@ def record_decision(
         raise ValueError(f"{state} is no decision by hand")
     if not reason.strip():
         raise Refused("Give a reason. It is kept with the number and the student can read it.")
-    if state == State.OVERRIDE and (points is None or not 0 <= points <= column.points):
-        raise Refused(
-            f"Expected a number from 0 to {format_exact(column.points)}; got "
-            f"{points if points is not None else 'nothing'}."
-        )
+    if state == State.OVERRIDE:
+        require_in_range(column, points)
     with transaction.atomic():
         if lock_enrolment(ClassId(column.school_class_id), user.pk) is None:
             raise Refused(f"{user} is not a student of this class.")

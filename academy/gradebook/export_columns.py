@@ -35,12 +35,8 @@ class Block:
         return head.endswith(self.suffix) if self.list_names else head == self.suffix
 
 
-def format_heading(title: str, points: Decimal) -> str:
-    return f"{title}:{format_exact(points)}"
-
-
 def make_heading(column: Column) -> str:
-    return format_heading(column.title, column.points)
+    return f"{column.title}:{format_exact(column.points)}"
 
 
 def to_points(points: Decimal | None) -> Cell:

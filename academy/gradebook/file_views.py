@@ -1,8 +1,6 @@
-"""Grades out as files and in again: choose a file, see what it would change, change it.
+"""Grades out as files and in again: choose a file, see what it would change, change it."""
 
-The marks of a file go to the browser and back as text.
-"""
-
+from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -30,13 +28,14 @@ from academy.gradebook import (
 )
 from academy.gradebook.csv_files import Plan
 from academy.gradebook.export_columns import make_heading
-from academy.gradebook.forms import LmsFileForm, ReasonForm
+from academy.gradebook.forms import ImportForm, LmsFileForm
 from academy.gradebook.hooks import find_linked_columns
 from academy.gradebook.marks_table import LIMITS
 from academy.quizzes.models import Mode
 from academy.quizzes.regrades import corrections
 from academy.site.refusals import Refused
 from academy.tables.downloads import download
+from academy.tables.preview import receive_choices, receive_file
 from labs.users import LoggedInRequest
 
 
@@ -108,36 +107,36 @@ def import_grades(request: LoggedInRequest, pk: int) -> HttpResponse:
     school_class = require_instructor_of_open_class(request, pk)
     if request.method != "POST":
         return render_import_page(request, school_class)
-    upload = request.FILES.get("file")
-    data = (
-        upload.read(LIMITS.size_bytes + 1)
-        if upload is not None
-        else request.POST.get("text", "").encode()
-    )
-    applies = request.POST.get("do") == "apply"
-    form = ReasonForm(request.POST if applies else None, initial=request.POST.dict())
+    data = receive_file(request, LIMITS) or request.POST.get("text", "").encode()
+    plan_import = partial(csv_files.plan_import, data=data, choices=receive_choices(request))
     try:
-        if form.is_valid() and (response := apply_import(request, school_class, data, form)):
-            return response
-        return render_preview(request, school_class, data, form)
+        if request.POST.get("do") == "apply" and apply_import(request, school_class, plan_import):
+            return redirect("gradebook:grid", pk)
+        return render_preview(request, school_class, plan_import(school_class))
     except Refused as refused:
         messages.error(request, str(refused))
         return redirect("gradebook:import", pk)
 
 
+def make_import_form(request: HttpRequest, plan: Plan) -> ImportForm:
+    data = request.POST if request.POST.get("do") == "apply" else None
+    initial = {"reason": request.POST.get("reason", "")}
+    return ImportForm(data, initial=initial, extra_count=plan.extra_count)
+
+
 def apply_import(
-    request: LoggedInRequest, school_class: SchoolClass, data: bytes, form: ReasonForm
-) -> HttpResponse | None:
-    """None if the file has problems by now. Raises Refused."""
-    reason = form.cleaned_data["reason"]
+    request: LoggedInRequest, school_class: SchoolClass, plan_import: Callable[[SchoolClass], Plan]
+) -> bool:
+    """False if the file has problems by now, or the form is incomplete. Raises Refused."""
     with grade_changes.review(request, school_class, title="Import the grades"):
-        plan = csv_files.plan_import(bulk.lock_class(school_class.pk), data)
-        if plan.problems:
-            return None
+        plan = plan_import(bulk.lock_class(school_class.pk))
+        if plan.problems or not (form := make_import_form(request, plan)).is_valid():
+            return False
+        reason = form.cleaned_data["reason"]
         count = set_grades(request, school_class, plan, reason)
         record(school_class, "imported grades", {"grades": ["", f"{count} set: {reason}"[:300]]})
     messages.success(request, f"{counted(count, 'grade is', 'grades are')} set.")
-    return redirect("gradebook:grid", school_class.pk)
+    return True
 
 
 def set_grades(request: LoggedInRequest, school_class: SchoolClass, plan: Plan, reason: str) -> int:
@@ -145,21 +144,19 @@ def set_grades(request: LoggedInRequest, school_class: SchoolClass, plan: Plan, 
     return bulk.override_cells(school_class, marks, actor=request.user, reason=reason)
 
 
-def render_preview(
-    request: LoggedInRequest, school_class: SchoolClass, data: bytes, form: ReasonForm
-) -> HttpResponse:
-    plan = csv_files.plan_import(school_class, data)
+def render_preview(request: LoggedInRequest, school_class: SchoolClass, plan: Plan) -> HttpResponse:
+    render_page = partial(render_import_page, request, school_class, preview=plan.preview)
     if plan.problems:
-        return render_import_page(request, school_class, problems=plan.problems)
+        return render_page(200 if "HX-Request" in request.headers else 400, problems=plan.problems)
     changes = grade_changes.preview(
         school_class, partial(set_grades, request, school_class, plan, "Preview")
     )
-    status = 422 if form.errors else 200
-    return render_import_page(request, school_class, status, plan=plan, changes=changes, form=form)
+    form = make_import_form(request, plan)
+    return render_page(422 if form.errors else 200, plan=plan, changes=changes, form=form)
 
 
 def render_import_page(
-    request: HttpRequest, school_class: SchoolClass, status: int = 0, **context: Any
+    request: HttpRequest, school_class: SchoolClass, status: int = 200, **context: Any
 ) -> HttpResponse:
     columns, plan = grid.list_columns(school_class), context.get("plan")
     heads = [make_heading(column) for column in columns]
@@ -172,5 +169,5 @@ def render_import_page(
         request,
         "gradebook/import.html",
         {"class": school_class, "heads": heads, **context},
-        status=status or (400 if context.get("problems") else 200),
+        status=status,
     )

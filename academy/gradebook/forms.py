@@ -2,6 +2,7 @@
 and what came, and stays as typed.
 """
 
+from contextlib import suppress
 from dataclasses import replace
 from decimal import Decimal
 from typing import Any
@@ -12,6 +13,7 @@ from django.utils.html import escape
 
 from academy.classes.forms import check_printable
 from academy.classes.models import SchoolClass
+from academy.formats.plurals import counted
 from academy.gradebook import categories, letters, numbers
 from academy.gradebook.cell_values import State
 from academy.gradebook.columns import POINTS_MAX
@@ -37,12 +39,25 @@ class NumberField(forms.CharField):
         if not text:
             return None
         try:
-            return numbers.parse_points(text, self.most, self.least)
+            return self.parse(text)
         except numbers.Unreadable as error:
             raise ValidationError(str(error)) from error
 
+    def parse(self, text: str) -> Decimal:
+        return numbers.parse_points(text, self.most, self.least)
+
     def prepare_value(self, value: Any) -> Any:
         return numbers.format_points(value) if isinstance(value, Decimal) else value
+
+
+class MarkField(NumberField):
+    def parse(self, text: str) -> Decimal:
+        return numbers.parse_mark(text, self.most)
+
+
+def make_extra_credit_field(what: str) -> forms.BooleanField:
+    errors = {"required": "This is more than the maximum. Tick this box, or correct the points."}
+    return forms.BooleanField(label=f"Count {what} as extra credit", error_messages=errors)
 
 
 class WeightField(NumberField):
@@ -176,18 +191,35 @@ class SetForm(forms.Form):
             "required": "Type the points. To leave the column out of this student's sums, exempt "
             "them."
         }
-        points = NumberField(
+        points = MarkField(
             label=f"Points, of {numbers.format_points(column.points)}",
             most=column.points,
             error_messages=errors,
         )
         self.fields = {"points": points, **self.fields}
+        with suppress(numbers.Unreadable):
+            if (extra := points.parse(self.data.get("points", "")) - column.points) > 0:
+                what = f"the {numbers.format_points(extra)} above the maximum"
+                self.fields["is_extra_credit"] = make_extra_credit_field(what)
+        self.use_required_attribute = "is_extra_credit" not in self.fields  # it may be a typo
+
+    def clean(self) -> dict[str, Any]:
+        self.cleaned_data.pop("is_extra_credit", None)
+        return self.cleaned_data
 
 
 class ReasonForm(forms.Form):
     """Why something is exempt, or a decision taken back."""
 
     reason = ReasonField(label="Why")
+
+
+class ImportForm(ReasonForm):
+    def __init__(self, *args: Any, extra_count: int, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if extra_count:
+            what = f"{counted(extra_count, 'mark')} above the maximum"
+            self.fields["is_extra_credit"] = make_extra_credit_field(what)
 
 
 class FinaliseForm(ReasonForm):

@@ -14,11 +14,18 @@ from academy.site.refusals import Refused
 
 STEPS_MAX = 30
 LETTER_MAX = 20
-# As a syllabus writes it: "B+ 87", "B+ >= 87 %" or "B+ 87-89.9".
-STEP = re.compile(
-    r"(?P<letter>.+?)(?:[\s:=;>≥]+|,\s+|(?<![0-9]),)(?P<percent>[0-9][0-9.,]*)\s*%?"
-    r"(?:\s*[-\u2013]\s*(?P<other>[0-9][0-9.,]*)\s*%?)?"
+NUMBER = r"[0-9][0-9.,]*"
+# As a syllabus or an LMS writes it: "87", ">= 87 %", "87-89.9", "< 90% to 87%" or "below 60".
+RANGE = (
+    rf"\(?(?:(?P<below><|below|under|less than)|>=?|≥|from)? ?(?P<percent>{NUMBER}) ?%?"
+    rf"(?: ?(?:[-–—]|\.{{2,3}}|[^\W\d]+(?: [^\W\d]+)*) ?<? ?(?P<other>{NUMBER}) ?%?"
+    r"|\+| (?:and|or) (?:above|up|over|more|higher)|(?P<down> (?:and|or) (?:below|less|lower)))?\)?"
 )
+STEPS = (
+    re.compile(rf"(?P<letter>.+?)(?:[ :=;]+|, |(?<![0-9]),|(?=[<>≥])){RANGE}", re.IGNORECASE),
+    re.compile(rf"{RANGE}[ :=;,]+(?P<letter>[^\W\d]\D*)", re.IGNORECASE),
+)
+HAS_PERCENT = re.compile(r"[<>≤≥%]|^\w[-+−]?:? [0-9]| [0-9]+[^0-9.,]+[0-9]")  # so it is no letter
 EXAMPLE = "A 90\nB 80\nC 70\nD 60\nF 0"
 
 type Scale = Sequence[LetterGrade]  # the highest first
@@ -64,15 +71,20 @@ def parse_scale(text: str) -> dict[Decimal, str]:
 
 
 def parse_step(number: int, line: str) -> tuple[Decimal, str]:
-    match = STEP.fullmatch(line)
-    if match is None or len(match["letter"]) > LETTER_MAX or not match["letter"].isprintable():
+    words = " ".join(line.split())
+    match = next(filter(None, (step.fullmatch(words) for step in STEPS)), None)
+    letter = match["letter"] if match else ""
+    if not (match and len(letter) <= LETTER_MAX and letter.isprintable()) or HAS_PERCENT.search(
+        letter
+    ):
         raise Refused(
             f"Line {number}: expected a grade of at most {LETTER_MAX} characters and then its "
             "lowest percentage, such as “B+ 87”."
         )
     try:
-        ends = filter(None, (match["percent"], match["other"]))
-        return min(numbers.parse_points(end, Decimal(100)) for end in ends), match["letter"]
+        other = match["other"] or ("0" if match["below"] or match["down"] else match["percent"])
+        ends = (numbers.parse_points(end, Decimal(100)) for end in (match["percent"], other))
+        return min(ends), letter
     except numbers.Unreadable as error:
         raise Refused(f"Line {number}: {error}") from error
 

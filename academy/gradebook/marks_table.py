@@ -5,15 +5,15 @@ Rows about the table itself (means, points possible) and rows that repeat an ear
 out, and notes name them. Nothing here knows a gradebook.
 """
 
-import re
-from collections.abc import Container, Sequence
+from collections.abc import Collection, Container, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from academy import tables
 from academy.classes import roster
-from academy.classes.roster_headings import ColumnPositions, places
+from academy.classes.roster_headings import ColumnPositions
 from academy.classes.roster_headings import key as heading_key
+from academy.gradebook import maxima
 from academy.gradebook import numbers as points
 from academy.gradebook.columns import POINTS_MAX
 from academy.gradebook.export_columns import is_derived_heading
@@ -21,14 +21,14 @@ from academy.gradebook.numbers import Unreadable
 from academy.tables import Problem, numbers
 from academy.tables.limits import PROBLEMS_MAX
 from academy.tables.notes import lines, listed
-from academy.tables.summaries import has_points_possible, is_summary
+from academy.tables.summaries import has_points_possible, is_summary, is_test_student
 
 PERSON = ("username", "email", "name")
 HEADINGS = replace(roster.HEADINGS, example="username,Essay:50")
 LIMITS = replace(tables.UPLOAD, size_bytes=2 * 1024 * 1024)  # 100 columns for 2,000 students
 BLANK = ("", "-", "–")  # a dash is Moodle's for what has no grade
+STATED_MAX = Decimal(9999)
 EXCUSED = "EX"  # as Canvas writes an exemption
-DECLARED = re.compile(r"(?P<title>.*\S)\s*:\s*(?P<points>[0-9][0-9.,]*)", re.DOTALL)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,37 +48,35 @@ class Row:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Marks:
     line: int  # of the headings
-    heads: Sequence[str]  # without those of people
+    heads: Sequence[str]  # empty for people's columns and for those that an export derives
     rows: Sequence[Row]
     possible: Row | None  # how many points each column has, as Canvas says it
     decimal_mark: str
     notes: Sequence[str]
 
 
-def read_table(data: bytes, usernames: Container[str] = ()) -> Marks:
-    """Reads an uploaded table. `usernames`, in lower case, are never mistaken for a row of means.
-    Raises TableRefused.
-    """
-    table = tables.read(data, HEADINGS, LIMITS)
-    return collect_marks(table, places(table.heads), usernames)
-
-
 def collect_marks(
-    table: tables.Table, positions: ColumnPositions | None, usernames: Container[str]
+    table: tables.Table,
+    positions: ColumnPositions,
+    usernames: Container[str] = (),
+    wanted: Container[int] = (),
 ) -> Marks:
-    """Raises TableRefused."""
-    assert positions is not None, "HEADINGS knows no row without them"
-    others = [
+    """`usernames`, in lower case, are never mistaken for a row of means, and the `wanted` columns
+    never for derived ones. Raises TableRefused.
+    """
+    others = {
         at
         for at, head in enumerate(table.heads)
-        if at not in positions.used and not is_derived_heading(head)
-    ]
+        if at in wanted or (at not in positions.used and not is_derived_heading(head))
+    }
     check_people(table, positions, others)
     collector = Rows()
     for row in table.rows:
-        collector.add_row(
-            build_row(row, positions, others), [row.cells[at] for at in positions.used], usernames
-        )
+        own, person = build_row(row, positions, others), [row.cells[at] for at in positions.used]
+        if is_about_table(own, person, positions) and own.username.lower() not in usernames:
+            collector.add_summary(own, person)
+        else:
+            collector.add_row(own)
     if not collector.rows and not collector.problems:
         what, expected = "The table names no students.", "a line for each student."
         collector.problems.append(
@@ -88,7 +86,7 @@ def collect_marks(
         raise tables.TableRefused(*collector.problems[:PROBLEMS_MAX])
     return Marks(
         line=table.line,
-        heads=[table.heads[at] for at in others],
+        heads=keep_cells(table.heads, others),
         rows=collector.rows,
         possible=collector.possible,
         decimal_mark=table.decimal_mark,
@@ -96,7 +94,22 @@ def collect_marks(
     )
 
 
-def check_people(table: tables.Table, positions: ColumnPositions, others: Sequence[int]) -> None:
+def keep_cells(cells: Sequence[str], kept: Container[int]) -> list[str]:
+    return [cell if at in kept else "" for at, cell in enumerate(cells)]
+
+
+def is_about_table(row: Row, person: Sequence[str], positions: ColumnPositions) -> bool:
+    """`person` has all cells that say who it is. Whoever has an address, a user name or a number is
+    a student, even if their name is Sum.
+    """
+    if positions.is_canvas and is_test_student(row.name):
+        return True
+    identifiers = filter(None, (row.username, row.email, row.student_number))
+    is_identified = any(not is_summary(one) for one in identifiers)
+    return not is_identified and any(map(is_summary, person))
+
+
+def check_people(table: tables.Table, positions: ColumnPositions, others: Collection[int]) -> None:
     """Raises TableRefused if a heading that identifies the student appears twice."""
     taken = {heading_key(table.heads[at]) for at in positions.used}
     for head in (table.heads[at] for at in others):
@@ -109,14 +122,14 @@ def report_repeated_heading(line: int, head: str) -> Problem:
     return Problem(line=line, what=what, expected="each column once.", example=HEADINGS.example)
 
 
-def build_row(row: tables.Row, positions: ColumnPositions, others: Sequence[int]) -> Row:
+def build_row(row: tables.Row, positions: ColumnPositions, others: Container[int]) -> Row:
     return Row(
         line=row.line,
         username=roster.identifier(row.cells, positions.username),
         student_number=roster.identifier(row.cells, positions.number),
         email=roster.value(row.cells, positions.email),
         name=roster.name_of(row.cells, positions),
-        cells=[row.cells[at] for at in others],
+        cells=keep_cells(row.cells, others),
     )
 
 
@@ -129,12 +142,12 @@ class Rows:
     again: list[int] = field(default_factory=list)
     seen: dict[str, Row] = field(default_factory=dict)  # by user name and by email
 
-    def add_row(self, row: Row, person: Sequence[str], usernames: Container[str]) -> None:
-        """`person`: all cells that say who it is."""
-        if row.username.lower() not in usernames and any(map(is_summary, person)):
-            self.no_people.append(row.line)
-            self.possible = row if any(map(has_points_possible, person)) else self.possible
-        elif row.label:
+    def add_summary(self, row: Row, person: Sequence[str]) -> None:
+        self.no_people.append(row.line)
+        self.possible = row if any(map(has_points_possible, person)) else self.possible
+
+    def add_row(self, row: Row) -> None:
+        if row.label:
             self.add_person(row)
         elif any(map(numbers.readings, row.cells)):
             what, expected = "The line names nobody.", "a user name."
@@ -168,6 +181,29 @@ class Rows:
         ]
 
 
+@dataclass(slots=True)
+class Remarks:
+    """The lines whose marks somebody should look at."""
+
+    rounded: dict[int, str] = field(default_factory=dict)  # with what became of the number
+    extra: dict[int, None] = field(default_factory=dict)
+
+    def round(self, value: Decimal, most: Decimal, line: int) -> Decimal:
+        result = points.round_points(value)
+        if result != value:
+            self.rounded[line] = f"{points.format_precise(value)} to {points.format_points(value)}"
+        if result > most:
+            self.extra[line] = None
+        return result
+
+    def list_notes(self) -> Iterator[str]:
+        if self.rounded:
+            where, example = lines(list(self.rounded)), next(iter(self.rounded.values()))
+            yield f"{where}: marks were rounded to two decimals, such as {example}."
+        if self.extra:
+            yield f"{lines(list(self.extra))}: a mark above the maximum is extra credit."
+
+
 def report_repeated_student(row: Row, earlier: int) -> Problem:
     what = f"{row.label[:60]!r} is already in line {earlier}, with other marks."
     return Problem(
@@ -182,7 +218,8 @@ def parse_table(data: bytes) -> tables.ParsedTable:
     """Returns each person with their marks. The headings say which columns have marks, or else the
     cells do.
     """
-    table = read_table(data)
+    whole = tables.read(data, HEADINGS, LIMITS)
+    table, remarks = collect_marks(whole, roster.locate_people(whole)), Remarks()
     places = locate_marks(table)
     others = [head for at, head in enumerate(table.heads) if at not in places.values()]
     problems = [report_repeated_heading(table.line, head) for head in others if head in places]
@@ -191,7 +228,7 @@ def parse_table(data: bytes) -> tables.ParsedTable:
         person: dict[str, str | float | None] = {name: getattr(row, name) for name in PERSON}
         for head, at in places.items():
             try:
-                person[head] = parse_mark(row.cells[at], head, table.decimal_mark)
+                person[head] = parse_mark(row, at, table, remarks)
             except Unreadable as error:
                 problems.append(error.to_problem(row.line, head))
         people.append(person)
@@ -202,7 +239,8 @@ def parse_table(data: bytes) -> tables.ParsedTable:
         )
     if problems:
         raise tables.TableRefused(*problems[:PROBLEMS_MAX])
-    notes = [*table.notes, *describe_ignored(others), *explain_ignored(table, places.values())]
+    notes = [*table.notes, *remarks.list_notes(), *describe_ignored(others)]
+    notes += explain_ignored(table, places.values())
     return tables.ParsedTable(people=people, notes=notes)
 
 
@@ -219,7 +257,7 @@ def locate_marks(table: Marks) -> dict[str, int]:
 def has_marks(table: Marks, at: int) -> bool:
     filled = [row.cells[at] for row in table.rows if row.cells[at] not in BLANK]
     is_mostly_marks = 0 < len(filled) <= 2 * sum(map(may_be_mark, filled))
-    return is_mostly_marks or parse_heading(table.heads[at]) is not None
+    return is_mostly_marks or bool(maxima.split_heading(table.heads[at])[1])
 
 
 def explain_ignored(table: Marks, taken: Container[int]) -> list[str]:
@@ -242,24 +280,24 @@ def may_be_mark(text: str) -> bool:
     return is_excused(text) or any(0 <= number <= POINTS_MAX for number in numbers.readings(text))
 
 
-def parse_mark(text: str, head: str, decimal_mark: str) -> float | str | None:
+def parse_mark(row: Row, at: int, table: Marks, remarks: Remarks) -> float | str | None:
     """Parses a cell into a JSON number, or "excused". Raises Unreadable."""
+    text, stated = row.cells[at], maxima.split_heading(table.heads[at])[1]
     if text in BLANK:
         return None
     if is_excused(text):
         return "excused"
-    declaration = parse_heading(head)
-    value = points.parse_points(
-        text, declaration[1] if declaration else POINTS_MAX, mark=decimal_mark
-    )
+    most = parse_maximum(stated, table.decimal_mark) if stated else POINTS_MAX
+    value = remarks.round(points.parse_mark(text, most, table.decimal_mark, True), most, row.line)
     return int(value) if value == int(value) else float(value)
 
 
-def parse_heading(head: str) -> tuple[str, Decimal] | None:
-    """Splits a heading such as `Essay:50` into its title and points."""
-    match = DECLARED.fullmatch(head)
-    readings = numbers.readings(match["points"]) if match else ()
-    return (match["title"], readings[0]) if match and readings else None
+def parse_maximum(text: str, decimal_mark: str) -> Decimal:
+    """Raises Unreadable."""
+    try:
+        return points.parse_points(text, STATED_MAX, points.CENT, decimal_mark, is_computed=True)
+    except Unreadable as error:
+        raise Unreadable(f"Its maximum: {error.what}", "a maximum above 0", "20") from None
 
 
 def describe_ignored(heads: Sequence[str]) -> list[str]:

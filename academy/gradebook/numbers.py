@@ -9,6 +9,7 @@ CENT = Decimal("0.01")
 SHARE = Decimal("0.0001")
 SIGNS = ("+", "-", "−")  # nobody has points with one, and +5 may mean 5 more
 NOTHING = "–"
+EXTRA_CREDIT_FACTOR = 2  # a mark beyond twice the points is a typing error
 SCIENTIFIC = re.compile(r"[0-9](?:[.,][0-9]+)?E[-+][0-9]+")  # as a spreadsheet writes it
 
 
@@ -27,24 +28,37 @@ class Unreadable(ValueError):
         return Problem(line=line, what=what, expected=expected, example=self.example)
 
 
-def parse_points(text: str, most: Decimal, least: Decimal = Decimal(0), mark: str = "") -> Decimal:
-    """Parses a number from `least` to `most`. `mark` is the decimal mark, if a table shows it."""
+def parse_points(
+    text: str, most: Decimal, least: Decimal = Decimal(0), mark: str = "", is_computed: bool = False
+) -> Decimal:
+    """Parses a number from `least` to `most`. `mark` is the decimal mark, if a table shows it. A
+    number that a spreadsheet may have computed keeps all its decimals, and the caller rounds it.
+    """
     written = text.strip()
     try:
         value = numbers.read("" if written.startswith(SIGNS) else written, mark, least, most)
     except numbers.Unreadable as error:
         what = str(error) if error.readings else f"{written[:20]!r} {describe_mistake(written)}."
     else:
-        if least <= value <= most and value == round_points(value):
+        too_fine = value != round_points(value) and not is_computed
+        if least <= value <= most and not too_fine:
             return value
-        too_fine = value != round_points(value)
         what = (
             f"{written!r} has more than 2 decimals." if too_fine else f"{written} is out of range."
         )
-    expected = (
-        f"a number from {format_points(least)} to {format_points(most)} with at most 2 decimals"
-    )
+    expected = f"a number from {format_points(least)} to {format_points(most)}"
+    expected += "" if is_computed else " with at most 2 decimals"
     raise Unreadable(what, expected, make_example(most))
+
+
+def parse_mark(text: str, points: Decimal, mark: str = "", is_computed: bool = False) -> Decimal:
+    """Parses a mark out of these points, which extra credit may exceed."""
+    try:
+        return parse_points(text, points * EXTRA_CREDIT_FACTOR, mark=mark, is_computed=is_computed)
+    except Unreadable as error:
+        most = format_points(points * EXTRA_CREDIT_FACTOR)
+        expected = f"a number from 0 to {format_points(points)} (with extra credit, to {most})"
+        raise Unreadable(error.what, expected, make_example(points)) from None
 
 
 def describe_mistake(written: str) -> str:

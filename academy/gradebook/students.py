@@ -10,6 +10,7 @@ from difflib import get_close_matches
 
 from academy.classes import matching
 from academy.classes.models import SchoolClass
+from academy.classes.student_numbers import Spellings
 from academy.gradebook import marks_table
 from academy.gradebook.grid import Row
 from academy.tables import Problem
@@ -31,6 +32,8 @@ class Students:
                 self.listed.setdefault(row.enrolment.email.lower(), {})[pk] = row
             if row.enrolment.student_number:
                 self.numbered.setdefault(row.enrolment.student_number, {})[pk] = row
+        self.usernames = {*self.accounts, *self.listed}
+        self.logins, self.numbers = Spellings(self.listed), Spellings(self.numbered)
         self.unconfirmed = matching.list_unconfirmed_usernames(school_class)
         self.lines: dict[int, int] = {}  # where each stood first, by enrolment
         self.unknown_count = 0
@@ -72,8 +75,9 @@ class Students:
         return "".join(get_close_matches(label[:60].lower(), names, n=1))
 
     def find_candidates(self, line: marks_table.Row) -> list[Row]:
-        listed = self.listed.get(line.username.lower(), {})
-        is_proven = not listed.keys().isdisjoint(self.numbered.get(line.student_number, {}))
+        number = self.numbers.find(line.student_number)
+        listed = self.listed.get(self.logins.find(line.username.lower()), {})
+        is_proven = not listed.keys().isdisjoint(self.numbered.get(number, {}))
         account = None if is_proven else self.accounts.get(line.username.lower())
         candidates = {account.enrolment.pk: account} if account else {}
         candidates |= listed
@@ -81,8 +85,8 @@ class Students:
         known = [row.enrolment for row in candidates.values()]
         if line.email.lower() not in [enrolment.contact_email.lower() for enrolment in known]:
             candidates |= self.listed.get(line.email.lower(), {})
-        if line.student_number not in [enrolment.student_number for enrolment in known]:
-            candidates |= self.numbered.get(line.student_number, {})
+        if number not in [enrolment.student_number for enrolment in known]:
+            candidates |= self.numbered.get(number, {})
         return list(candidates.values())
 
 

@@ -24,6 +24,7 @@ DEALT = (
 )
 MARK = "told where it is released"
 ROSTER_DETAILS = (
+    "roster_name",
     "student_number",
     "first_name",
     "last_name",

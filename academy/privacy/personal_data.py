@@ -277,6 +277,7 @@ class Words(NamedTuple):
     becomes: str
 
 
+FROM_ROSTER = ("roster_name", "student_number", "first_name", "last_name", "email")
 WORDS = (
     Words("accounts.User", "username", "replaced by a pseudonym, or gone with the row"),
     Words("accounts.User", "email", "emptied, or gone with the row"),
@@ -301,12 +302,12 @@ WORDS = (
     ),
     *(
         Words("classes.Invitation", column, "deleted with the invitation the account came by")
-        for column in ("name", "username", "email", "student_number", "first_name", "last_name")
+        for column in ("name", "username", *FROM_ROSTER)
     ),
     Words("classes.Vacancy", "hashes", "stays with the class, to recognise who comes back"),
     *(
         Words("classes.Membership", column, "emptied in enrolments that are kept")
-        for column in ("listed_as", "student_number", "first_name", "last_name", "email")
+        for column in ("listed_as", *FROM_ROSTER)
     ),
     Words(
         "gradebook.GradebookEvent",

@@ -11,7 +11,7 @@ from academy import tables
 from academy.classes import roster_headings
 from academy.classes.models import SchoolClass
 from academy.classes.roster_headings import ColumnPositions
-from academy.gradebook import column_headings, grid, marks_table, numbers
+from academy.gradebook import column_headings, grid, marks_table, maxima, numbers
 from academy.gradebook.cell_values import format_exact
 from academy.gradebook.marks_table import BLANK, EXCUSED, LIMITS, Marks, Row
 from academy.gradebook.students import Students
@@ -26,11 +26,6 @@ from academy.tables.reader import clean
 TOTALS = ("total", "totalpoints", "totalscore", "sum", "points", "score", "mark", "marks", "grade")
 MAXIMA = ("outof", "max", "maximum", "maxpoints")
 ABSENT = ("absent", "abs", "n/a", "na", "missing", "—")
-DECLARED = re.compile(  # "Total:20", "Total /20", "Total (out of 20)", "Total [20 points]"
-    r"(?P<title>.{1,120}?) ?(?:[:/(\[]|out of) ?(?:/|out of|of|max\.?)? ?"
-    r"(?P<points>\d{1,3}(?:[.,]\d+)?) ?(?:points|pts|marks)?[)\]]?",
-    re.IGNORECASE,
-)
 BEFORE_MARK = re.compile(
     rf"[, ] ?(?=\d|(?:{'|'.join(ABSENT)}|ex|excused|exempt|-)?$)", re.IGNORECASE
 )
@@ -58,7 +53,8 @@ class Candidates(Students):
                 self.named.setdefault(name, []).append(row)
 
     def find_candidates(self, line: Row) -> list[grid.Row]:
-        return super().find_candidates(line) or self.named.get(sort_words(line.label), [])
+        label = sort_words(self.numbers.find(line.label))
+        return super().find_candidates(line) or self.named.get(label, [])
 
 
 def sort_words(name: str) -> str:
@@ -79,7 +75,9 @@ def count_known(heads: Sequence[str]) -> int:
 
 def read_table(data: bytes, usernames: Container[str]) -> Marks:
     """Raises TableRefused."""
-    headings = replace(marks_table.HEADINGS, known=count_known, example=EXAMPLE)
+    headings = replace(
+        marks_table.HEADINGS, known=count_known, example=EXAMPLE, may_be_unknown=False
+    )
     try:
         table = tables.read(data, headings, LIMITS)
     except TableRefused:
@@ -88,7 +86,9 @@ def read_table(data: bytes, usernames: Container[str]) -> Marks:
         table = tables.Table(
             line=1, heads=["username", "Total"], rows=rows, notes=[], separator="\t"
         )
-    return marks_table.collect_marks(table, locate_people(table.heads), usernames)
+    positions = locate_people(table.heads)
+    assert positions is not None
+    return marks_table.collect_marks(table, positions, usernames)
 
 
 def read_pairs(data: bytes) -> list[tables.Row]:
@@ -116,16 +116,9 @@ def is_absent(text: str) -> bool:
     return text.lower() in ABSENT
 
 
-def split_heading(head: str) -> tuple[str, str]:
-    """Its title, and the points that it names."""
-    match = DECLARED.fullmatch(head)
-    return (match["title"], match["points"]) if match else (head, "")
-
-
 def find_columns(table: Marks, *keys: str) -> list[int]:
     def list_keys(head: str) -> Iterator[str]:
-        titles = (split_heading(head)[0], *column_headings.guess_titles(head))
-        return map(roster_headings.key, titles)
+        return map(roster_headings.key, column_headings.guess_titles(head))
 
     heads = enumerate(table.heads)
     return [at for at, head in heads if not is_percentage(head) and {*keys} & {*list_keys(head)}]
@@ -162,7 +155,7 @@ def locate_totals(table: Marks, sheet: MarkSheet, grades: grid.Grid) -> int:
 def read_declared_scale(table: Marks, at: int, sheet: MarkSheet) -> str:
     """Refuses a column on another scale, such as that of the gradebook's export."""
     head = table.heads[at]
-    declared = "" if head == sheet.schedule.column.title else split_heading(head)[1]
+    declared = "" if head == sheet.schedule.column.title else maxima.split_heading(head)[1]
     declared = table.possible.cells[at] if table.possible else declared
     if declared and sheet.scales.keys().isdisjoint(readings(declared)):
         scales = join_scales(sheet.scales)
@@ -208,7 +201,7 @@ def fill_sheet(sheet: MarkSheet, data: bytes) -> Filling:
                 problems.append(error.to_problem(line.line, student.name))
     if problems:
         raise TableRefused(*problems[:PROBLEMS_MAX])
-    if len(table.heads) > 1:
+    if sum(map(bool, table.heads)) > 1:
         filling.notes.append(f"The totals come from the column “{table.heads[at]}”.")
     if skipped:
         filling.notes.append(f"Skipped as absent or no longer enrolled: {listed(skipped)}.")

@@ -71,8 +71,8 @@ def decoded(data: bytes) -> tuple[Any, list[str]]:
     if len(data) > BYTES_MAX:
         raise Refused(f"A design's file has at most {BYTES_MAX // 1024:,} KB.")
     try:
-        text, notes = encodings.decode(data)
-        return json.loads(FENCE.sub("", text), parse_float=number), notes
+        text, guess = encodings.decode(data)
+        return json.loads(FENCE.sub("", text), parse_float=number), guess.notes if guess else []
     except problems.TableRefused as refused:
         raise Refused("It is not a text in a known encoding. Save it as UTF-8.") from refused
     except (ValueError, RecursionError) as error:

@@ -13,6 +13,7 @@
 
 `known` gets the cells of a row and says how many of them are headings that the caller knows. The
 first row with some is the row of headings. The same count chooses the separator and the worksheet.
+A page shows what it took each column for, and lets people change that, with `preview`.
 
 Read are CSV in any usual encoding and with any usual separator, .xlsx and .ods. A file is refused
 as a whole: for its kind (`kinds`), its size (`limits`), or rows that do not fit the headings.

@@ -5,10 +5,10 @@ from labs import charsets
 from lessons.conversion import separated
 
 
-def decode(data: bytes) -> tuple[str, list[str]]:
-    """The text, and a note if its encoding had to be guessed. Raises TableRefused."""
+def decode(data: bytes, chosen: str = "") -> tuple[str, charsets.Guess | None]:
+    """Works like `charsets.decode`. Raises TableRefused."""
     try:
-        text, note = separated.decode(data)
+        text, guess = charsets.decode(data, chosen)
     except charsets.Undecodable as error:
         problem = Problem(
             line=error.line,
@@ -17,4 +17,4 @@ def decode(data: bytes) -> tuple[str, list[str]]:
             example="the format “CSV UTF-8” of a spreadsheet",
         )
         raise TableRefused(problem) from None
-    return text, [note] if note else []
+    return separated.remove_colours(text), guess

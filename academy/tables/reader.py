@@ -10,6 +10,7 @@ from academy.tables import encodings, export, kinds, numbers, worksheets
 from academy.tables.limits import COLUMNS_MAX, PROBLEMS_MAX, TITLES_MAX, UPLOAD, Limits
 from academy.tables.notes import lines
 from academy.tables.problems import Problem, TableRefused
+from labs.charsets import Guess
 from lessons.conversion import separated
 from lessons.conversion.separated import SEPARATORS
 
@@ -30,6 +31,7 @@ class Headings:
     wanted: str  # for a message: "column username or email"
     example: str
     may_end_early: bool = False  # a row may have fewer cells; a note names it
+    may_be_unknown: bool = False  # a preview will ask what the columns are
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,6 +47,7 @@ class Table:
     rows: Sequence[Row]
     notes: Sequence[str]
     separator: str  # "" in a workbook
+    guess: Guess | None = None  # about the encoding
 
     @cached_property
     def decimal_mark(self) -> str:
@@ -62,7 +65,7 @@ class Source:
     problem: Problem | None = None
 
 
-def read(data: bytes, headings: Headings, limits: Limits = UPLOAD) -> Table:
+def read(data: bytes, headings: Headings, limits: Limits = UPLOAD, encoding: str = "") -> Table:
     """Raises TableRefused: a table is taken as a whole or not at all."""
     if len(data) > limits.size_bytes:
         most = f"at most {limits.size_bytes // 1024**2} MB."
@@ -74,22 +77,25 @@ def read(data: bytes, headings: Headings, limits: Limits = UPLOAD) -> Table:
                 example="one file for each class",
             )
         )
-    sources, notes = sources_of(data, limits)
+    sources, guess = sources_of(data, limits, encoding)
     candidates = [found for source in sources if (found := Candidate.of(source, headings))]
+    if not candidates and headings.may_be_unknown:
+        candidates = [found for source in sources if (found := Candidate.of_widest(source))]
     if not candidates:
         raise TableRefused(unknown(sources, headings))
     best = max(candidates, key=Candidate.rank)
     best.checked(headings, limits)
     table = best.table()
-    return replace(table, notes=[*notes, *left_out(sources, best.source), *table.notes])
+    notes = [*(guess.notes if guess else ()), *left_out(sources, best.source), *table.notes]
+    return replace(table, notes=notes, guess=guess)
 
 
-def sources_of(data: bytes, limits: Limits) -> tuple[list[Source], list[str]]:
+def sources_of(data: bytes, limits: Limits, encoding: str) -> tuple[list[Source], Guess | None]:
     if kinds.kind(data, limits) == "workbook":
         sheets = worksheets.read(data, limits.rows + TITLES_MAX + 1)
-        return [Source(rows=sheet.rows, sheet=sheet.name) for sheet in sheets], []
-    text, notes = encodings.decode(data)
-    return [split_text(text, separator) for separator in separated.list_separators(text)], notes
+        return [Source(rows=sheet.rows, sheet=sheet.name) for sheet in sheets], None
+    text, guess = encodings.decode(data, encoding)
+    return [split_text(text, separator) for separator in separated.list_separators(text)], guess
 
 
 def split_text(text: str, separator: str) -> Source:
@@ -126,6 +132,10 @@ def unknown(sources: Sequence[Source], headings: Headings) -> Problem:
         return Problem(
             line=line, what=what, expected="the names of the columns.", example=headings.example
         )
+    return report_unknown(line, cells, headings)
+
+
+def report_unknown(line: int, cells: Sequence[str], headings: Headings) -> Problem:
     got = ", ".join(filter(None, (clean(cell)[:20] for cell in cells[:6])))
     what = f"The first line has no {headings.wanted}. It has {got}."
     return Problem(
@@ -149,6 +159,15 @@ class Candidate:
             if len(heads) <= COLUMNS_MAX and (known := headings.known(heads)):
                 return cls(source=source, at=at, heads=heads, known=known)
         return None
+
+    @classmethod
+    def of_widest(cls, source: Source) -> Candidate | None:
+        """Titles are narrower than headings, and a row with an address is already a person."""
+        rows = [trimmed(cells) for _, cells in source.rows[: TITLES_MAX + 1]]
+        heads = max(rows, key=len, default=[])
+        if not 0 < len(heads) <= COLUMNS_MAX or "@" in "".join(heads) or not rows[1:]:
+            return None
+        return cls(source=source, at=rows.index(heads), heads=heads, known=min(len(heads), 2))
 
     @property
     def body(self) -> Sequence[tuple[int, list[str]]]:

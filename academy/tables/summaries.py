@@ -8,7 +8,7 @@ import unicodedata
 from collections.abc import Sequence
 
 POSSIBLE = """
-Points Possible / Maximum points
+Points Possible / Possible points / Maximum points / Max points / Maximum / Out of
 Mögliche Punkte / Maximale Punktzahl
 Points possibles / Puntos posibles
 """
@@ -20,8 +20,8 @@ Moyenne / Moyenne générale / Moyenne globale / Moyenne de la classe / Médiane
 Écart-type / Somme
 Media / Media general / Promedio / Promedio general / Mediana / Desviación estándar
 Desviación típica / Suma
-Student, Test / Test Student
 """
+TEST_STUDENT = ("student, test", "test student")  # of Canvas
 # A row that closes a list has one of the first words, and nothing else but fillers and numbers.
 COUNTING = """total totals subtotal sum count students participants records rows end
     summe gesamt gesamtzahl gesamtsumme insgesamt anzahl studierende teilnehmer teilnehmende
@@ -50,7 +50,11 @@ KNOWN = keys(OTHERS) | OF_POINTS
 
 
 def is_summary(label: str) -> bool:
-    return key(label) in KNOWN
+    return key(label) in KNOWN or is_test_student(label)
+
+
+def is_test_student(name: str) -> bool:
+    return key(name) in TEST_STUDENT
 
 
 def is_footer(identifier: str) -> bool:

@@ -110,4 +110,4 @@ def _decode_source(data: bytes) -> str:
         declared = codecs.lookup(tokenize.detect_encoding(io.BytesIO(data).readline)[0]).name
         if not declared.startswith(("utf-", "punycode", "idna")):  # the last two are quadratic
             return charsets.require_text(data.decode(declared))
-    return charsets.decode(data, prose=True)[0]
+    return charsets.decode(data)[0]

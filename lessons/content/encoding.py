@@ -37,6 +37,7 @@ def decode(data: bytes) -> tuple[str, str]:
             '---, id: "8.5", title: Consensus, ---, # Consensus',
         )
     try:
-        return charsets.decode(data, prose=True)
+        text, guess = charsets.decode(data)
     except charsets.Undecodable as error:
         raise Unreadable(error.line, str(error)) from None
+    return text, "".join(guess.notes) if guess else ""

@@ -5,13 +5,10 @@ import io
 import re
 from collections.abc import Iterator
 
-from labs import charsets
-
 # The comma is last: it may be a decimal mark, which fits as well where each row has as many.
 SEPARATORS = {";": "semicolons", "\t": "tabs", "|": "vertical bars", ",": "commas"}
 DECLARED = re.compile(r'"?sep=(?P<separator>[^\r\n])"?[,;|\t]*(\r\n|\r|\n|$)', re.IGNORECASE)
 COLOUR = re.compile(r"\x1b\[[0-9;]{0,20}m")  # of a terminal
-PADDING = re.compile(rb'(?<!\0)\0++(?=[,;|\t\r\n"]|\Z)')  # of a field with a fixed width
 ROW_LINES_MAX = 200  # a quote that is open for longer was never closed
 
 type Row = tuple[int, list[str]]  # the line on which it begins, and its cells
@@ -21,14 +18,6 @@ class Malformed(ValueError):
     def __init__(self, line: int, what: str) -> None:
         super().__init__(what)
         self.line = line
-
-
-def decode(data: bytes, *, prose: bool = False) -> tuple[str, str]:
-    """Works like `charsets.decode`, and drops the padding and the colours that exports leave."""
-    unpadded = PADDING.sub(b"", data) if b"\0" in data else data
-    is_wide = b"\0" in unpadded or data.startswith((b"\xff\xfe", b"\xfe\xff")) or not unpadded
-    text, note = charsets.decode(data if is_wide else unpadded, prose=prose)
-    return remove_colours(text), note
 
 
 def remove_colours(text: str) -> str:

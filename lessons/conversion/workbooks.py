@@ -28,8 +28,8 @@ type Sheets = list[tuple[str, list[tuple[int, list[str]]]]]  # each name, with i
 
 
 def read(data: bytes, rows_max: int, columns_max: int, as_typed: bool = False) -> Sheets:
-    """Leaves out empty rows and sheets. With `as_typed`, numbers keep all their decimals, and
-    percentages their sign. Raises Refused.
+    """Leaves out empty rows and sheets. With `as_typed`, numbers keep all their decimals. Raises
+    Refused.
     """
     try:
         return sheets_of(data, rows_max, columns_max, as_typed)
@@ -44,7 +44,7 @@ def read(data: bytes, rows_max: int, columns_max: int, as_typed: bool = False) -
 
 
 def sheets_of(data: bytes, rows_max: int, columns_max: int, as_typed: bool) -> Sheets:
-    workbook, widths = python_calamine.load_workbook(io.BytesIO(data)), padded_cells(data, as_typed)
+    workbook, widths = python_calamine.load_workbook(io.BytesIO(data)), padded_cells(data)
     sheets = []
     for sheet in workbook.sheets_metadata:
         if sheet.typ == python_calamine.SheetTypeEnum.WorkSheet:
@@ -82,7 +82,7 @@ def text(value: object, width: int = 0, as_typed: bool = False) -> str:
     if isinstance(value, bool):
         return "TRUE" if value else "FALSE"
     if isinstance(value, int | float):
-        if as_typed and width == PERCENT:
+        if width == PERCENT:
             return f"{value * 100:.15g}%"
         written = format(Decimal(f"{value:.15g}"), "f") if as_typed else number(value)
         return written.zfill(width) if written.isdecimal() else written
@@ -96,14 +96,14 @@ def number(value: float) -> str:
     return (written.rstrip("0").rstrip(".") if "." in written else written) or "0"
 
 
-def padded_cells(data: bytes, with_percent: bool) -> dict[str, Widths]:
+def padded_cells(data: bytes) -> dict[str, Widths]:
     """The cells that show leading zeros, by worksheet. calamine does not tell number formats."""
     archive = zipfile.ZipFile(io.BytesIO(data))
     try:
         if "content.xml" in archive.namelist():
             tables = parsed(archive, "content.xml").iterfind(".//{*}table")
             return {attribute(table, "name"): dict(padded_in_ods(table)) for table in tables}
-        return dict(padded_in_xlsx(archive, with_percent))
+        return dict(padded_in_xlsx(archive))
     except KeyError, ValueError, ElementTree.ParseError:
         return {}  # the values can be read without their formats
 
@@ -117,17 +117,16 @@ def attribute(element: ElementTree.Element, name: str) -> str:
     return next((value for key, value in element.items() if key.endswith(f"}}{name}")), "")
 
 
-def padded_in_xlsx(archive: zipfile.ZipFile, with_percent: bool) -> Iterator[tuple[str, Widths]]:
+def padded_in_xlsx(archive: zipfile.ZipFile) -> Iterator[tuple[str, Widths]]:
     styles = parsed(archive, "xl/styles.xml")
     formats = {
         one.get("numFmtId"): len(zeros[1])
         for one in styles.iterfind("{*}numFmts/{*}numFmt")
         if (zeros := PADDING.fullmatch(one.get("formatCode", "")))
     }
-    if with_percent:
-        own = styles.iterfind("{*}numFmts/{*}numFmt")
-        ids = [form.get("numFmtId") for form in own if form.get("formatCode", "").endswith("0%")]
-        formats |= dict.fromkeys([*PERCENT_FORMATS, *ids], PERCENT)
+    own = styles.iterfind("{*}numFmts/{*}numFmt")
+    ids = [form.get("numFmtId") for form in own if form.get("formatCode", "").endswith("0%")]
+    formats |= dict.fromkeys([*PERCENT_FORMATS, *ids], PERCENT)
     by_style = {
         str(at): formats.get(style.get("numFmtId"), 0)
         for at, style in enumerate(styles.iterfind("{*}cellXfs/{*}xf"))

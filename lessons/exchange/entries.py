@@ -16,6 +16,7 @@ from urllib.parse import unquote
 import msgspec
 from markdown_it import MarkdownIt
 
+from labs.charsets import Guess
 from labs.markdown_parsers import read_deep_blocks, warm_up
 from lessons.conversion import progress
 from lessons.conversion.refusal import Refused
@@ -59,6 +60,7 @@ class Layout(msgspec.Struct, kw_only=True):
     roles: list[str] = []  # for each column, one of `informal.columns.ROLES`
     has_headings: bool = True
     notation: str = ""  # one of `informal.keys.NOTATIONS`
+    encoding: str = ""  # of any text, one of `charsets.CHOICES`
 
 
 @dataclass(kw_only=True)
@@ -75,6 +77,7 @@ class Bank:
     layout: Layout = field(default_factory=Layout)
     samples: list[list[str]] = field(default_factory=list)  # of a table: each column's first cells
     needs_notation: bool = False  # some keys are unclear until the layout has a notation
+    guess: Guess | None = None  # about the encoding
 
     @property
     def needs_columns(self) -> bool:

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable
-from contextlib import suppress
 from pathlib import PurePosixPath
 from typing import Any
 from unicodedata import normalize
@@ -29,7 +28,6 @@ FORMATS = (
     "Expected: a list of questions as text or .docx, a table as CSV, .xlsx or .ods, GIFT, or an "
     "export of Moodle, Canvas or Blackboard."
 )
-DECLARED = re.compile(rb"\s*<\?xml[^>]{0,100}encoding=[\"']([\w-]{1,30})")
 XML_START = re.compile(
     r"\s*<(\?|!--|!DOCTYPE|quiz\b|POOL\b|(\w+:)?questestinterop|assessment)", re.I
 )
@@ -74,18 +72,14 @@ def check_layout(layout: Layout) -> None:
 
 
 def decode(data: bytes, bank: Bank) -> str:
-    """XML that is not UTF-8 may say what it is."""
-    declared = DECLARED.match(data)
-    if declared and not charsets.is_utf_8(data):
-        with suppress(LookupError, ValueError):
-            return charsets.require_text(data.decode(declared[1].decode()))
     try:
-        text, remark = separated.decode(data, prose=True)
+        text, guess = charsets.decode(data, bank.layout.encoding)
     except charsets.Undecodable as error:
         raise Refused(f"Line {error.line}: {error} {FORMATS}") from error
-    if remark:
-        bank.remark(remark)
-    return normalize("NFC", text.replace("\ufeff", ""))
+    bank.guess = bank.guess or guess
+    for note in guess.notes if guess else ():
+        bank.remark(note)
+    return normalize("NFC", separated.remove_colours(text).replace("\ufeff", ""))
 
 
 def read_package(data: bytes, bank: Bank) -> None:

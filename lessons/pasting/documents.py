@@ -129,10 +129,10 @@ def list_notes(data: bytes, filename: str) -> dict[str, bytes]:
 
 def text_of(data: bytes) -> tuple[str, list[str]]:
     try:
-        text, remark = separated.decode(data, prose=True)
+        text, guess = charsets.decode(data)
     except charsets.Undecodable as error:
         raise Refused(f"{error} Use a .docx, .html or .txt file.") from None
-    return text, [remark] if remark else []
+    return separated.remove_colours(text), [*guess.notes] if guess else []
 
 
 def html_of(text: str, filename: str, remarks: list[str]) -> str:

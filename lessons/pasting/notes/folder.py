@@ -103,11 +103,12 @@ class Folder:
         """Raises Refused."""
         label = path if len(self.files) > 1 else ""
         try:
-            text, guess = separated.decode(self.files[path], prose=True)
+            text, guess = charsets.decode(self.files[path])
         except charsets.Undecodable as error:
             raise Refused(f"{label}: {error} Save it as UTF-8.".removeprefix(": ")) from None
+        text = separated.remove_colours(text)
         text, repairs = mojibake.repair_text(text_limits.LINE_END.sub("\n", text))
-        for remark in filter(None, [guess, *repairs]):
+        for remark in [*(guess.notes if guess else ()), *repairs]:
             self.report.add(remark, label)
         return clean_text(text)
 

@@ -117,7 +117,7 @@ def test_the_people_of_the_preview_are_those_who_are_invited(ines, school, data)
 def test_the_preview_says_what_was_guessed_and_passed_over(ines, school):
     data = "Kurs A\nusername;Name;Raum\nzoe;Zoë;1\nzoe;Zoë;2\n".encode("cp1252")
     found = page(upload(ines, school, data))
-    assert "Windows-1252 is a guess, which gives “Zoë”" in found
+    assert "(Windows-1252) is a guess, which gives “Zoë”" in found
     assert "Line 1 is above the headings and was ignored: “Kurs A”" in found
     assert "These columns were ignored: Raum." in found
     assert (
@@ -153,7 +153,6 @@ def test_the_preview_says_what_was_guessed_and_passed_over(ines, school):
         (HEAD + 'ada,"open\n', "This is not CSV"),
         (HEAD, "The table names no students."),
         ("", "The file is empty."),
-        ((HEAD + "zoe,,Zoë\nbob,,").encode() + b"J\xfcrgen\n", "line 3: This line is not UTF-8"),
         (
             HEAD + "".join(f"s{n},,\n" for n in range(2001)),
             "line 2002: There are too many lines. Expected: at most 2000",
@@ -413,7 +412,7 @@ def test_the_command_fails_where_nothing_can_be_taken(tmp_path, data):
         tables(tmp_path / "none.csv")
 
 
-@pytest.mark.parametrize("line", ["ada\0\0,12\0", "\x1b[1;31mada\x1b[0m,12", "ada,12.0"])
+@pytest.mark.parametrize("line", ["\x1b[1;31mada\x1b[0m,12", "ada,12.0"])
 def test_the_traces_of_an_export_are_removed(line):
     [row] = roster.read(f"username,student id\n{line}\n").rows
     assert (row.username, row.student_number) == ("ada", "12")

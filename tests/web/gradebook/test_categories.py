@@ -145,8 +145,24 @@ def test_a_scale_and_a_weight_can_be_typed_as_a_syllabus_has_them(school):
 
 
 @pytest.mark.parametrize(
+    "text",
+    [
+        "A- 89 to 100\nC 70 to 79\nF 0",
+        "A- < 93% to 89%\nC\t< 89 %\tto 70%\nF < 70% to 0%",
+        "A- 89 and above\nC (70 through 88)\nF below 70",
+        "A-: 89+\nC 70 bis 88,9\nF<70",
+        "89-100 A-\n70 to 88: C\n69 or below F",
+    ],
+)
+def test_a_letter_starts_at_the_lower_end_of_its_range(text):
+    assert letters.parse_scale(text) == {89: "A-", 70: "C", 0: "F"}
+
+
+@pytest.mark.parametrize(
     ("text", "said"),
     [
+        ("A 93-100 4.0\nF 0", "Line 1: expected a grade"),
+        ("A 90 100\nF 0", "Line 1: expected a grade"),
         ("A 90\nB 80", "below 80 % would get no letter"),
         ("A 90\nB 90\nF 0", "Line 2 repeats"),
         ("A 190\nF 0", "Line 1: 190 is out of range"),

@@ -3,7 +3,6 @@ everything that is wrong with one.
 """
 
 import csv
-import html
 import io
 import json
 import re
@@ -240,28 +239,22 @@ def test_separators_byte_order_marks_and_quotes(ines, school, essay, separator):
         ),
         ("username,Essay\nines,5", "is not a student of this class"),
         (
-            "username,Essay\nalice,51",
-            "line 2: Essay: 51 is out of range. Expected: a number from "
-            "0 to 50 with at most 2 decimals, or",
+            "username,Essay\nalice,101",
+            "line 2: Essay: 101 is out of range. Expected: a number from 0 to 50 (with extra",
         ),
         ("username,Essay\nalice,-1", "is not a number of points"),
         ("username,Essay\nalice,NaN", "is not a number of points"),
         ("username,Essay\nalice,Infinity", "is not a number of points"),
         ("username,Essay\nalice,1e1", "is not a number of points"),
         ("username,Essay\nalice," + "9" * 500, "is not a number of points"),
-        ("username,Essay\nalice,12.345", "has more than 2 decimals"),
-        ("username,Essay\nalice,50%", "is a percentage"),
+        ("username,Essay:0\nalice,5", "Its maximum: 0 is out of range"),
         (
             "username,Talk\nalice,5",
             "no column &#x27;Talk&#x27;. Expected: columns of the gradebook: Essay:50.",
         ),
         (
-            "username,Essay:100\nalice,5",
-            "Essay has 50 points in the gradebook. Expected: numbers out of the same points.",
-        ),
-        (
             "username,Essay,essay:50\nalice,5,6",
-            "&#x27;essay:50&#x27; is Essay, and an earlier heading means the same column",
+            "Both “Essay” and “essay:50” are taken for marks for Essay.",
         ),
         (
             "username,username,Essay\nalice,bob,6",
@@ -426,7 +419,6 @@ def test_a_grade_export_of_moodle(school, essay, quiz, roster_line, alice, bob):
     assert marks(plan) == {("alice", "Essay"): Decimal("37.5")}
     assert plan.notes == [
         "Line 4 was left out: the line names no student.",
-        "The column “Test: Essay (Real)” is read as Essay.",
         "These columns were ignored: Quiz: Clocks (Percentage) and Course total (Real).",
     ]
 
@@ -442,10 +434,7 @@ def test_a_grade_export_of_canvas(school, essay, alice, bob):
     plan = planned(school, text)
     assert marks(plan) == {("alice", "Essay"): 33}
     assert plan.notes[0] == "Lines 2, 3 and 5 were left out: the line names no student."
-    (problem,) = planned(school, text.replace("50.00", "20.00")).problems
-    assert str(problem).startswith(
-        "line 3: 20 points are possible in the file, but Essay has 50 points in the gradebook."
-    )
+    assert marks(planned(school, text.replace("50.00", "100"))) == {("alice", "Essay"): 16.5}
 
 
 def test_an_address_that_a_student_typed_finds_nobody(school, essay, roster_line, alice, bob):
@@ -524,10 +513,8 @@ def test_a_workbook_is_shown_and_applied(ines, school, essay, quiz):
         ):
             sheet.write_row(at, 0, row)
     shown = upload(ines, school, out.getvalue())
-    text = html.unescape(
-        re.search(r"<textarea name=\"text\" hidden>\n(.*?)</textarea>", page(shown), re.DOTALL)[1]
-    )
-    sent = {"text": text, "do": "apply", "reason": "Read", "reviewed": digest(shown)}
+    packed = shown.context["preview"].packed
+    sent = {"packed": packed, "do": "apply", "reason": "Read", "reviewed": digest(shown)}
     assert "3 grades are set." in page(ines.post(address(school), sent, follow=True))
     assert points(school) == {"alice": [Decimal("37.5"), None], "bob": [8, 61]}
 
@@ -559,7 +546,7 @@ def test_the_command_prints_what_was_understood_without_a_gradebook(capsys, tmp_
 @pytest.mark.parametrize(
     ("text", "said"),
     [
-        ("username,Essay:50\nmia,51", "line 2: Essay:50: 51 is out of range"),
+        ("username,Essay:50\nmia,101", "line 2: Essay:50: 101 is out of range"),
         ("username,Essay:50\nmia,good", "line 2: Essay:50: 'good' is not a number of points"),
         ("username,Remarks\nmia,good", "line 1: No column has marks"),
         ("username,Points\nmia,7\nzoe,n/a", "line 3: .*'n/a' is not a number"),
@@ -625,7 +612,7 @@ def test_ex_exempts_a_student_as_in_canvas(ines, school, essay, tmp_path, capsys
     text = "username,Essay\nalice,EX\nbob,41\n"
     plan = csv_files.plan_import(school, text.encode())
     assert [change.result for change in plan.changes] == ["exempt", "41"]
-    apply(ines, school, plan.text)
+    apply(ines, school, text)
     assert [row.cells[0].exempt for row in grid.build_grid(school).rows] == [True, False]
     assert not csv_files.plan_import(school, text.encode()).changes
     (tmp_path / "marks.csv").write_text(text)
