@@ -4,8 +4,9 @@ An empty cell changes nothing, and a line that cannot be read holds back the who
 """
 
 import re
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from decimal import Decimal
 
 from academy import tables
 from academy.classes import roster_headings
@@ -13,6 +14,7 @@ from academy.classes.models import SchoolClass
 from academy.classes.roster_headings import ColumnPositions
 from academy.gradebook import column_headings, grid, marks_table, maxima, numbers
 from academy.gradebook.cell_values import format_exact
+from academy.gradebook.export_columns import is_derived_heading
 from academy.gradebook.marks_table import BLANK, EXCUSED, LIMITS, Marks, Row
 from academy.gradebook.students import Students
 from academy.quiz_management.mark_sheet import OUT_OF, MarkSheet, join_scales
@@ -20,22 +22,25 @@ from academy.tables import Problem, TableRefused
 from academy.tables.limits import PROBLEMS_MAX
 from academy.tables.notes import listed
 from academy.tables.numbers import readings
-from academy.tables.reader import clean
+from academy.tables.preview import GUESSED, Choices, Preview, build_preview
+from academy.tables.reader import clean, report_unknown
 
 # Headings as `roster_headings.key` spells them. The earlier ones are preferred.
 TOTALS = ("total", "totalpoints", "totalscore", "sum", "points", "score", "mark", "marks", "grade")
-MAXIMA = ("outof", "max", "maximum", "maxpoints")
 ABSENT = ("absent", "abs", "n/a", "na", "missing", "—")
 BEFORE_MARK = re.compile(
     rf"[, ] ?(?=\d|(?:{'|'.join(ABSENT)}|ex|excused|exempt|-)?$)", re.IGNORECASE
 )
 EXAMPLE = "username,Total"
+ROLES = {"total": "total", maxima.ROLE: "maximum of the total", "version": "version"}
 
 
 @dataclass(slots=True, kw_only=True)
 class Filling:
     values: dict[str, str] = field(default_factory=dict)  # by the name of the sheet's field
     notes: list[str] = field(default_factory=list)
+    problems: Sequence[Problem] = ()
+    preview: Preview | None = None  # if it is a table
 
     @property
     def total_count(self) -> int:
@@ -61,11 +66,11 @@ def sort_words(name: str) -> str:
     return " ".join(sorted(map(roster_headings.key, name.replace(",", " ").split())))
 
 
-def locate_people(heads: Sequence[str]) -> ColumnPositions | None:
+def locate_people(heads: Sequence[str], roles: Sequence[str] = ()) -> ColumnPositions | None:
     """A column of full names is enough."""
-    if positions := roster_headings.places(heads):
+    if positions := roster_headings.places(heads, roles):
         return positions
-    named = roster_headings.places([*heads, "username"])
+    named = roster_headings.places([*heads, "username"], [*roles, "username"] if roles else ())
     return replace(named, username=named.name) if named and named.name is not None else None
 
 
@@ -73,22 +78,17 @@ def count_known(heads: Sequence[str]) -> int:
     return len(positions.used) if (positions := locate_people(heads)) else 0
 
 
-def read_table(data: bytes, usernames: Container[str]) -> Marks:
+HEADINGS = replace(marks_table.HEADINGS, known=count_known, example=EXAMPLE)
+
+
+def read_table(data: bytes, encoding: str) -> tables.Table:
     """Raises TableRefused."""
-    headings = replace(
-        marks_table.HEADINGS, known=count_known, example=EXAMPLE, may_be_unknown=False
-    )
     try:
-        table = tables.read(data, headings, LIMITS)
+        return tables.read(data, replace(HEADINGS, may_be_unknown=False), LIMITS, encoding)
     except TableRefused:
         if not (rows := read_pairs(data)):
-            raise
-        table = tables.Table(
-            line=1, heads=["username", "Total"], rows=rows, notes=[], separator="\t"
-        )
-    positions = locate_people(table.heads)
-    assert positions is not None
-    return marks_table.collect_marks(table, positions, usernames)
+            return tables.read(data, HEADINGS, LIMITS, encoding)
+    return tables.Table(line=1, heads=["username", "Total"], rows=rows, notes=[], separator="\t")
 
 
 def read_pairs(data: bytes) -> list[tables.Row]:
@@ -105,7 +105,7 @@ def read_pairs(data: bytes) -> list[tables.Row]:
         if line:
             rows.append(tables.Row(line=number, cells=[*map(clean, cells), ""][:2]))
     first = next((row.cells[1] for row in rows if row.cells[1] not in BLANK), "")
-    return rows if is_mark(first) else []
+    return rows if is_mark(first) and not re.search(r",\S", rows[0].cells[0]) else []  # headings
 
 
 def is_mark(text: str) -> bool:
@@ -116,7 +116,7 @@ def is_absent(text: str) -> bool:
     return text.lower() in ABSENT
 
 
-def find_columns(table: Marks, *keys: str) -> list[int]:
+def find_columns(table: tables.Table, *keys: str) -> list[int]:
     def list_keys(head: str) -> Iterator[str]:
         return map(roster_headings.key, column_headings.guess_titles(head))
 
@@ -128,28 +128,49 @@ def is_percentage(head: str) -> bool:
     return "%" in head or "percent" in head.lower()
 
 
-def locate_totals(table: Marks, sheet: MarkSheet, grades: grid.Grid) -> int:
-    """The column with the exam's title, or with a usual heading, or the only one that has numbers
-    and is not about other work. Raises TableRefused.
+def guess_roles(table: tables.Table, sheet: MarkSheet, grades: grid.Grid) -> list[str]:
+    people = roster_headings.guess_roles(table.heads)
+    roles = [role if role in roster_headings.IDENTIFYING else "" for role in people]
+    heads = ["" if role else head for head, role in zip(table.heads, roles, strict=True)]
+    others = replace(table, heads=["" if is_derived_heading(head) else head for head in heads])
+    totals = find_totals(others, sheet, grades)
+    found = {
+        maxima.ROLE: [at for at, head in enumerate(others.heads) if maxima.is_column(head)],
+        "version": find_columns(others, "version"),
+        "total": totals if len(totals) == 1 else [],
+    }
+    for role, places in found.items():
+        for at in places:
+            roles[at] = role
+    return roles
+
+
+def find_totals(table: tables.Table, sheet: MarkSheet, grades: grid.Grid) -> list[int]:
+    """The columns with the exam's title, or with a usual heading, or else those that have numbers
+    and are not about other work.
     """
     title = sheet.schedule.column.title
     own = map(roster_headings.key, (title, str(sheet.schedule.quiz)))
     titles = (roster_headings.key(column.title) for column in grades.columns)
-    taken = find_columns(table, "version", *MAXIMA, *titles)
+    taken = find_columns(table, "version", *titles)
     numeric = [
         at
         for at, head in enumerate(table.heads)
-        if at not in taken
+        if head
+        and at not in taken
+        and not maxima.is_column(head)
         and not is_percentage(head)
         and any(is_mark(row.cells[at]) for row in table.rows)
     ]
-    places = next(filter(None, (find_columns(table, key) for key in (*own, *TOTALS))), numeric)
-    if len(places) == 1:
-        return places[0]
+    return next(filter(None, (find_columns(table, key) for key in (*own, *TOTALS))), numeric)
+
+
+def report_unclear_totals(table: Marks, sheet: MarkSheet) -> Problem:
+    title = sheet.schedule.column.title
     heads = listed([head for head in table.heads if head]) if any(table.heads) else "no other"
     what = f"It is not clear which column has the totals. Beside the students, there is: {heads}."
     expected = f"one column called “{title}” or “Total”, in points."
-    raise TableRefused(Problem(line=table.line, what=what, expected=expected, example=EXAMPLE))
+    return Problem(line=table.line, what=what, expected=expected, example=EXAMPLE)
 
 
 def read_declared_scale(table: Marks, at: int, sheet: MarkSheet) -> str:
@@ -165,25 +186,44 @@ def read_declared_scale(table: Marks, at: int, sheet: MarkSheet) -> str:
     return declared
 
 
-def list_scales(table: Marks, sheet: MarkSheet, declared: str) -> Iterator[str]:
+def list_scales(table: Marks, sheet: MarkSheet, roles: Sequence[str]) -> Iterator[str]:
     """For each row, the maximum that the table gives or that its version has, or else ""."""
     by_version = {str(n): format_exact(scale) for scale, own in sheet.scales.items() for n in own}
-    maxima, versions = find_columns(table, *MAXIMA), find_columns(table, "version")
+    at = roles.index("total")
+    declared = read_declared_scale(table, at, sheet)
+    beside = maxima.pair_columns(table.heads, roles, [at]).get(at)
     for row in table.rows:
-        given = [row.cells[at] for at in maxima] + [
-            by_version.get(row.cells[at]) for at in versions
-        ]
-        yield next(filter(None, given), declared)
+        own = "" if beside is None else row.cells[beside]
+        version = row.cells[roles.index("version")] if "version" in roles else ""
+        yield own or by_version.get(version) or declared
 
 
-def fill_sheet(sheet: MarkSheet, data: bytes) -> Filling:
+def fill_sheet(sheet: MarkSheet, data: bytes, choices: Choices = GUESSED) -> Filling:
+    grades, preview = grid.build_grid(sheet.schedule.school_class), None
+    try:
+        table, labels = read_table(data, choices.encoding), ROLES | roster_headings.IDENTIFYING
+        preview = build_preview(data, table, guess_roles(table, sheet, grades), labels, choices)
+        preview.require_distinct((*roster_headings.REPEATABLE, maxima.ROLE))
+        filling = read_totals(sheet, grades, table, preview.roles)
+    except TableRefused as refused:
+        filling = Filling(problems=refused.problems)
+    return replace(filling, preview=preview)
+
+
+def read_totals(
+    sheet: MarkSheet, grades: grid.Grid, whole: tables.Table, roles: Sequence[str]
+) -> Filling:
     """Raises TableRefused."""
-    grades = grid.build_grid(sheet.schedule.school_class)
+    if (people := locate_people(whole.heads, roles)) is None:
+        raise TableRefused(report_unknown(whole.line, whole.heads, HEADINGS))
     students = Candidates(sheet.schedule.school_class, grades.rows)
-    table = read_table(data, students.accounts)
-    at = locate_totals(table, sheet, grades)
+    wanted = [at for at, role in enumerate(roles) if role in ROLES]
+    table = marks_table.collect_marks(whole, people, students.usernames, wanted)
+    if "total" not in roles:
+        raise TableRefused(report_unclear_totals(table, sheet))
+    at, scales = roles.index("total"), list_scales(table, sheet, roles)
     filling, problems, skipped = Filling(notes=list(table.notes)), [], []
-    scales = list_scales(table, sheet, read_declared_scale(table, at, sheet))
+    remarks = marks_table.Remarks()
     for line, scale in zip(table.rows, scales, strict=True):
         text = line.cells[at]
         if isinstance(student := students.match_row(line), Problem):
@@ -195,12 +235,14 @@ def fill_sheet(sheet: MarkSheet, data: bytes) -> Filling:
         elif text not in BLANK:
             written = f"{text}/{scale}" if scale and not OUT_OF.search(text) else text
             try:
-                score = row.field.parse_score(written, table.decimal_mark)
-                filling.values[row.name] = row.field.format_score(score)
+                total, most = row.field.parse_score(written, table.decimal_mark, is_computed=True)
+                rounded = format_exact(remarks.round(Decimal(total), Decimal(most), line.line))
+                filling.values[row.name] = row.field.format_score([rounded, most])
             except numbers.Unreadable as error:
                 problems.append(error.to_problem(line.line, student.name))
     if problems:
         raise TableRefused(*problems[:PROBLEMS_MAX])
+    filling.notes += remarks.list_notes()
     if sum(map(bool, table.heads)) > 1:
         filling.notes.append(f"The totals come from the column “{table.heads[at]}”.")
     if skipped:

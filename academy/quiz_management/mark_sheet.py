@@ -76,7 +76,7 @@ class ScoreField(forms.CharField):
         except numbers.Unreadable as error:
             raise forms.ValidationError(f"{error.what} Expected: {error.expected}.") from error
 
-    def parse_score(self, text: str, decimal_mark: str = "") -> Score:
+    def parse_score(self, text: str, decimal_mark: str = "", is_computed: bool = False) -> Score:
         """Raises Unreadable."""
         points, *named = OUT_OF.split(text, maxsplit=1)
         scales = list(self.allowed.intersection(readings(named[0]))) if named else self.implied
@@ -90,7 +90,7 @@ class ScoreField(forms.CharField):
         if not scales[0]:
             what = "Every question of this paper is left out."
             raise numbers.Unreadable(what, "a paper with a question that counts", example)
-        total = numbers.parse_points(points, scales[0], mark=decimal_mark)
+        total = numbers.parse_points(points, scales[0], mark=decimal_mark, is_computed=is_computed)
         return [format_exact(total), format_exact(scales[0])]
 
     def format_score(self, score: Score) -> str:

@@ -23,7 +23,7 @@ from academy.quizzes.marking import interventions, marks
 from academy.quizzes.models import AttemptItem, GradeEvent, Mode, QuizSchedule
 from academy.quizzes.pages import presentation
 from academy.site.refusals import Refused
-from academy.tables import TableRefused
+from academy.tables.preview import GUESSED, receive_choices, receive_file
 from labs.users import LoggedInRequest
 from lessons.questions import registry
 
@@ -58,17 +58,24 @@ def questions(request: LoggedInRequest, pk: int, schedule: int) -> HttpResponse:
 
 def enter_marks(request: LoggedInRequest, schedule: QuizSchedule, may: Access) -> HttpResponse:
     """A table is never saved unseen, whichever button sent it."""
-    form = MarkSheet(schedule, request.POST if request.method == "POST" else None)
+    is_refill = "refill" in request.POST  # which starts again, so no wrong column lingers
+    form = MarkSheet(schedule, request.POST if request.method == "POST" and not is_refill else None)
     upload, pasted = request.FILES.get("file"), request.POST.get("pasted", "")
     page: dict[str, Any] = {"class": schedule.school_class, "may": may, "schedule": schedule}
     try:
-        if upload or pasted.strip():
-            data = upload.read(LIMITS.size_bytes + 1) if upload else pasted.encode()
-            page["filling"] = filling = mark_files.fill_sheet(form, data)
-            shown = {field.name: field.initial for field in form}
-            form = MarkSheet(schedule, shown | request.POST.dict() | filling.values)
-            if note := form.describe_exemptions(may_exempt=may.manage, is_saved=False):
-                filling.notes.append(note)
+        if is_refill or upload or pasted.strip():
+            data = receive_file(request, LIMITS) if is_refill or upload else pasted.encode()
+            choices = receive_choices(request) if is_refill else GUESSED
+            filling = mark_files.fill_sheet(form, data or b"", choices)
+            page["preview"] = filling.preview
+            if filling.problems:
+                page |= {"problems": filling.problems, "pasted": pasted}
+            else:
+                shown = {field.name: field.initial for field in form}
+                typed = {} if is_refill else request.POST.dict()
+                form, page["filling"] = MarkSheet(schedule, shown | typed | filling.values), filling
+                if note := form.describe_exemptions(may_exempt=may.manage, is_saved=False):
+                    filling.notes.append(note)
         elif "fill" in request.POST:
             page["problems"] = ["Choose a file, or paste some rows."]
         elif form.is_valid():
@@ -78,8 +85,6 @@ def enter_marks(request: LoggedInRequest, schedule: QuizSchedule, may: Access) -
             if note := form.describe_exemptions(may_exempt=may.manage, is_saved=True):
                 (messages.success if may.manage else messages.warning)(request, note)
             return redirect(request.path)
-    except TableRefused as refused:
-        page |= {"problems": refused.problems, "pasted": pasted}
     except Refused as refused:
         form.add_error(None, str(refused))
     listed = marking.questions(schedule)

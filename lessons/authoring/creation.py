@@ -128,8 +128,10 @@ class UploadForm(forms.Form):
     def read_document(self, data: bytes, path: PurePath) -> None:
         from lessons.authoring import uploads  # Django's setup should not load the HTML parser
 
-        choice = self.data.get("chosen", "")
-        converted = uploads.import_document(data, path.name, titled=True, choice=choice)
+        choice, charset = self.data.get("chosen", ""), self.data.get("encoding", "")
+        converted = uploads.import_document(
+            data, path.name, titled=True, choice=choice, charset=charset
+        )
         title = (converted.title or path.stem)[:200]
         source = first_texts.write_source(self.number, title, f"{converted.text}\n")
         if converted.pages:
@@ -143,7 +145,7 @@ class UploadForm(forms.Form):
 
     def read_lesson(self, data: bytes, path: PurePath) -> None:
         try:
-            self.source, remark = encoding.decode(data)
+            self.source, remark = encoding.decode(data, self.data.get("encoding", ""))
         except encoding.Unreadable as error:
             if data.startswith(PICTURE_STARTS):
                 raise store.Refused(IS_A_PICTURE) from error

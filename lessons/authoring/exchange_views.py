@@ -4,8 +4,10 @@ import base64
 from typing import Any
 
 import msgspec
+from django.db.models import Q
 from django.http import HttpRequest
 
+from labs.users import LoggedInRequest
 from lessons.authoring.question_forms import as_dialog_view, as_editor_view, generate_free_names
 from lessons.content import line_ends, text_limits
 from lessons.content.text import parse
@@ -14,15 +16,18 @@ from lessons.conversion.refusal import Refused
 from lessons.exchange import composing, preview, reading, writing
 from lessons.exchange.entries import Layout
 from lessons.item_bank import question_store
+from lessons.item_bank.twins import fingerprint_question
 from lessons.media import store
 from lessons.media.album import Album
 from lessons.media.pictures import Picture
+from lessons.models import Question
+from lessons.questions import rendering
 
 
 @as_dialog_view
-def read_bank(request: HttpRequest) -> dict[str, Any]:
+def read_bank(request: LoggedInRequest) -> dict[str, Any]:
     """Returns every question of the `file` with its key and its problems. A `layout` names the
-    columns of a table. Only the pictures are stored.
+    columns of a table, and `source` is the lesson that they are for. Only the pictures are stored.
     """
     if not (uploads := request.FILES.getlist("file")):
         raise Refused("Choose a file.")
@@ -30,7 +35,27 @@ def read_bank(request: HttpRequest) -> dict[str, Any]:
     layout = msgspec.json.decode(request.POST.get("layout", "{}"), type=Layout)
     description, pictures = process.run(describe_bank, data, layout, needs_django=True)
     store.put_pictures(pictures)
+    existing = locate_existing(request)
+    for question in description["questions"]:
+        known_by = question["prompt"] if question["undecided"] else question["fingerprint"]
+        question["existing"] = existing.get(known_by, "") if known_by else ""
     return description
+
+
+def locate_existing(request: LoggedInRequest) -> dict[str, str]:
+    """Where each of the author's own questions is, by its fingerprint and by its words. Those of
+    colleagues are not compared, so that a file confirms nothing about their exams.
+    """
+    in_lessons = Q(lesson__held_by=request.user) & ~Q(lesson__number=request.POST.get("number", ""))
+    own = Question.objects.filter(Q(owner=request.user, stands_alone=True) | in_lessons)
+    rows = own.filter(is_withdrawn=False).values_list("fingerprint", "words", "lesson__number")
+    found = [(*keys, f"lesson {number}" if number else "your bank") for *keys, number in rows]
+    for quiz in parse(line_ends.plain(request.POST.get("source", ""))).quizzes:
+        found += (
+            (fingerprint_question(one), rendering.summarise(one.prompt_html), "this lesson")
+            for one in quiz.questions
+        )
+    return {key: place for *keys, place in found for key in keys}
 
 
 def describe_bank(data: bytes, layout: Layout) -> tuple[dict[str, Any], dict[str, Picture]]:

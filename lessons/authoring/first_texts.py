@@ -84,12 +84,16 @@ def mark_pages(source: str, section_ids: list[str]) -> str:
     return source.replace("\n---\n", f"\npages:\n{pages}---\n", 1)
 
 
+def set_pages(source: str, pages: dict[str, str]) -> str:
+    head, dashes, body = line_ends.plain(source).partition("\n---\n")
+    line = f"pages: {json.dumps(pages, ensure_ascii=False)}" if pages else ""
+    return (PAGES_KEY.sub("", f"{head}\n") + line).rstrip("\n") + dashes + body
+
+
 def append_page(source: str, id: str, title: str) -> str:
     """Ends the text with an empty page. Its heading gives it its title."""
-    head, dashes, body = line_ends.plain(source).partition("\n---\n")
-    pages = json.dumps({**dict(parse(source).matter.pages), id: ""}, ensure_ascii=False)
-    head = PAGES_KEY.sub("", f"{head}\n")
-    return f"{head}pages: {pages}{dashes}{body.rstrip()}\n\n## {title} {{#{id}}}\n"
+    source = set_pages(source, {**dict(parse(source).matter.pages), id: ""})
+    return f"{source.rstrip()}\n\n## {title} {{#{id}}}\n"
 
 
 def write_examples(number: str) -> str:

@@ -1,7 +1,8 @@
 """The review of what imports have left out of a lesson.
 
 The omissions are kept beside the lesson and not in its draft, so no text has them unless its author
-ticks them. Publishing deletes the others, with their pictures.
+ticks them. A section or a slide that the author unticks joins them. Publishing deletes the others,
+with their pictures.
 """
 
 import re
@@ -16,6 +17,8 @@ from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
 from labs.users import LoggedInRequest, User, require_user
+from lessons.authoring import import_parts
+from lessons.authoring.import_parts import Part
 from lessons.authoring.page_editor import pieces, versions, views
 from lessons.authoring.question_forms import as_editor_view
 from lessons.content.media import names_in
@@ -47,7 +50,7 @@ def load_imports(entries: Iterable[dict[str, Any]]) -> list[Import]:
     for n, entry in enumerate(entries):
         slides = [one | {"source": f"\n\n{one['source']}"} for one in entry.get("slides", ())]
         imports.append(msgspec.convert({"omissions": slides, "id": str(n)} | entry, Import))
-    return [one for one in imports if one.omissions]
+    return [one for one in imports if one.omissions or one.author]
 
 
 def lock_imports(number: str) -> list[Import]:
@@ -76,9 +79,9 @@ def delete_unused_files(names: set[str]) -> None:
 
 @transaction.atomic
 def record_import(number: str, author: User, left_out: list[Omission]) -> str:
-    """Returns its id. Stores nothing if there is no such lesson, or nothing was left out."""
-    if not left_out:
-        return ""
+    """Returns its id. Stores nothing if there is no such lesson. One that left nothing out can
+    still be reviewed, but its review does not open by itself.
+    """
     earlier = [one for one in lock_imports(number) if one.omissions != left_out]
     imports = [*earlier, Import(omissions=left_out, id=uuid4().hex, author=author.pk)]
     store_imports(number, imports[-IMPORTS_MAX:], imports[:-IMPORTS_MAX])
@@ -87,9 +90,18 @@ def record_import(number: str, author: User, left_out: list[Omission]) -> str:
 
 def record_insertion(request: HttpRequest, left_out: list[Omission]) -> str:
     """For an upload of the editor, which names its `lesson`."""
-    return record_import(
-        request.POST.get("lesson", "").replace("\0", ""), require_user(request.user), left_out
+    number = request.POST.get("lesson", "").replace("\0", "")
+    return record_import(number, require_user(request.user), left_out) if left_out else ""
+
+
+@transaction.atomic
+def merge_imports(number: str, author: User, left_out: list[Omission]) -> Import:
+    """Replaces the author's imports with one, so that their omissions keep one order."""
+    merged = Import(omissions=left_out, id=uuid4().hex, author=author.pk, is_seen=True)
+    store_imports(
+        number, [*(one for one in lock_imports(number) if not one.is_for(author)), merged]
     )
+    return merged
 
 
 @transaction.atomic
@@ -146,12 +158,22 @@ def render_text(markdown: str) -> str:
 
 
 def draw_rows(source: str, places: dict[str, Place]) -> Iterator[dict[str, Any]]:
-    """The text as readers get it, and between its parts each omission with its tick."""
+    """The text as readers get it, with a tick for each section and slide, and between them each
+    omission with its tick.
+    """
     head = FRONT_MATTER.match(source)
     position = head.end() if head else 0
-    for id, place in places.items():
-        omission = place.omission
-        yield {"html": render_text(source[position : place.start])}
+    parts = import_parts.find_parts(source, list(places.values()))
+    tick: dict[str, str] = {}
+    stops: dict[str, Place | Part] = {**places, **parts}
+    for id, place in sorted(stops.items(), key=lambda stop: stop[1].start):
+        if tick or source[position : place.start].strip():
+            yield {"html": render_text(source[position : place.start]), **tick}
+        if isinstance(place, Part):
+            tick = {"part": id, "kind": place.kind, "title": place.title}
+            position = max(position, place.start)
+            continue
+        omission, tick = place.omission, {}
         yield {
             "id": id,
             "reason": omission.reason,
@@ -159,23 +181,28 @@ def draw_rows(source: str, places: dict[str, Place]) -> Iterator[dict[str, Any]]
             "instead": render_text(omission.replaces),
         }
         position = max(position, place.end)
-    yield {"html": render_text(source[position:])}
+    yield {"html": render_text(source[position:]), **tick}
 
 
 @as_editor_view
 def review_imports(request: LoggedInRequest) -> dict[str, Any]:
-    """Gives the `source` with the omission `toggled` put in or taken out, whether each is `ticked`,
-    and the `rows` of the review unless the page has `drawn` the same omissions.
+    """Gives the `source` with the omission or part `toggled` put in or taken out, its id from now
+    on, whether each omission is `ticked`, and the `rows` unless the page has `drawn` the same ones.
     """
     lesson = get_object_or_404(Lesson, number=request.POST["number"])
     source, imports = views.get_text(request), mark_seen(lesson, request.user)
     places = locate_all(source, imports)
-    if place := places.get(request.POST.get("toggled", "")):
-        source = omissions.toggle(source, place)
-        places = locate_all(source, imports)
+    if place := places.get(toggled := request.POST.get("toggled", "")):
+        source = import_parts.follow_pages(omissions.toggle(source, place), place)
+    elif toggled and (part := import_parts.find_parts(source, [*places.values()]).get(toggled)):
+        source, left_out, index = import_parts.take_out(source, part, [*places.values()])
+        imports = [merge_imports(lesson.number, request.user, left_out)]
+        toggled = f"{imports[0].id}-{index}"
+    places = locate_all(source, imports)
     is_drawn = request.POST.get("drawn") == " ".join(places)
     return {
         "source": source,
+        "toggled": toggled,
         "ticked": {id: place.is_back for id, place in places.items()},
         "rows": None if is_drawn else list(draw_rows(source, places)),
     }
@@ -192,5 +219,6 @@ def screen_paste(request: LoggedInRequest) -> dict[str, Any]:
     source, left_out = gate.screen_lines(views.get_text(request), first, last)
     if undone := request.POST.get("undone"):
         forget_import(request.POST["number"], request.user, undone)
-    record_import(request.POST["number"], request.user, left_out)
+    if left_out:
+        record_import(request.POST["number"], request.user, left_out)
     return {"source": source, "omitted": len(left_out)}

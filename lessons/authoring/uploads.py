@@ -5,6 +5,7 @@ Nothing here changes a lesson's text, because the editor puts the response into 
 import json
 from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import asdict
 from typing import Any
 
 from django.http import HttpRequest, JsonResponse
@@ -29,12 +30,14 @@ def upload_media(request: HttpRequest) -> JsonResponse:
 
 @require_POST
 def upload_document(request: HttpRequest) -> JsonResponse:
-    """With `step=files`, it only lists the files of an archive for the author to choose from."""
+    """With `step=files`, it only lists what the author can choose: files and an encoding."""
 
     def read(data: bytes, name: str) -> dict[str, Any]:
         if request.POST.get("step") == "files":
-            return {"files": process.run(documents.list_candidates, data, name)}
-        document = import_document(data, name, choice=request.POST.get("chosen", ""))
+            files, guess = process.run(documents.survey, data, name)
+            return {"files": files, "guess": guess and asdict(guess)}
+        choice, charset = request.POST.get("chosen", ""), request.POST.get("encoding", "")
+        document = import_document(data, name, choice=choice, charset=charset)
         import_id = import_review.record_insertion(request, document.omissions)
         return {
             "id": import_id,
@@ -50,13 +53,15 @@ def upload_document(request: HttpRequest) -> JsonResponse:
 
 
 def import_document(
-    data: bytes, filename: str, *, titled: bool = False, choice: str = ""
+    data: bytes, filename: str, *, titled: bool = False, choice: str = "", charset: str = ""
 ) -> documents.Document:
     """Converts it and stores its files. Raises Refused."""
     if importing.is_pdf(data):
         converted = importing.convert_slides(data).document
     else:
-        converted = process.run(documents.convert, data, filename, titled, read_choice(choice))
+        converted = process.run(
+            documents.convert, data, filename, titled, read_choice(choice), charset
+        )
     store.put_pictures(converted.pictures)
     for name, content in converted.attachments.items():
         store.put(name, content)

@@ -20,7 +20,7 @@ class Unreadable(ValueError):
         self.problem = Problem(line=line, what=what, expected=expected, example=example)
 
 
-def decode(data: bytes) -> tuple[str, str]:
+def decode(data: bytes, chosen: str = "") -> tuple[str, str]:
     """The text, and a remark where its encoding had to be guessed. Raises Unreadable."""
     if len(data) > BYTES_MAX:
         raise Unreadable(
@@ -37,7 +37,7 @@ def decode(data: bytes) -> tuple[str, str]:
             '---, id: "8.5", title: Consensus, ---, # Consensus',
         )
     try:
-        text, guess = charsets.decode(data)
+        text, guess = charsets.decode(data, chosen)
     except charsets.Undecodable as error:
         raise Unreadable(error.line, str(error)) from None
     return text, "".join(guess.notes) if guess else ""

@@ -131,6 +131,7 @@ class Entry:
     problems: list[str] = field(default_factory=list)
     is_refused: bool = False
     words: str = ""  # the prompt as plain text
+    fingerprint: str = ""  # as its twins have it, unless its key is in doubt
     key_source: str = "the file"  # how its key was found
     doubt: str = ""  # why the instructor has to pick its key
 

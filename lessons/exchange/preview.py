@@ -25,6 +25,7 @@ def describe_bank(bank: Bank) -> dict[str, Any]:
         "format": bank.format,
         "remarks": bank.remarks + ([NOTATION_HINT] if bank.needs_notation else []),
         "questions": [describe_entry(entry) for entry in bank.entries],
+        "guess": msgspec.to_builtins(bank.guess),
         "table": table if bank.samples or bank.needs_notation else None,
     }
 
@@ -50,6 +51,7 @@ def describe_entry(entry: Entry) -> dict[str, Any]:
         "key_source": entry.key_source,
         "chosen": chosen if entry.is_ready else None,
         "undecided": undecided,
+        "fingerprint": entry.fingerprint,
     }
 
 

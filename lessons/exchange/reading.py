@@ -17,7 +17,7 @@ from lessons.exchange import outgoing, recognition, xml_tree
 from lessons.exchange.entries import NAME_MAX, TEXT_MAX, Bank, Entry, Layout
 from lessons.exchange.informal import columns, keys
 from lessons.exchange.readers import blackboard_pool, moodle_xml, qti
-from lessons.item_bank import question_store
+from lessons.item_bank import question_store, twins
 from lessons.pasting import mojibake
 from lessons.questions import rendering, written
 
@@ -159,7 +159,10 @@ def verify(entry: Entry) -> None:
         entry.doubt = entry.doubt or "it needs one right choice, and the file marks none"
         # A stand-in key shows whether anything else is wrong. It is not kept.
         alone.rows = [alone.rows[0] | {"mark": "x"}, *alone.rows[1:]]
-    if problems := question_store.read_block(written.block(alone))[1]:
+    question, problems = question_store.read_block(written.block(alone))
+    if question and not (problems or entry.doubt):
+        entry.fingerprint = twins.fingerprint_question(question)
+    if problems:
         what, expected = problems[0].what, problems[0].expected
         entry.refuse(f"{what[0].lower()}{what[1:]} Expected: {expected}")
 

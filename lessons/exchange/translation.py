@@ -4,12 +4,14 @@ import re
 from collections.abc import Sequence, Sized
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from fractions import Fraction
 
 from lessons.exchange import typed_keys
 from lessons.exchange.entries import BLOCKS, Entry, NotUnderstood
 from lessons.pasting.html import visible
 from lessons.questions import body_lines, choices, numbers, quantities, registry
 from lessons.questions.forms import Row
+from lessons.questions.variants import precision
 from lessons.questions.variants.notation import write_decimal
 
 ALL, NOTHING = Decimal(1), Decimal(0)
@@ -309,14 +311,33 @@ def numeric(entry: Entry, given: Sequence[Answer]) -> None:
     spans = [(one, *one.span) for one in without_catch_all(entry, given) if one.span]
     widths = {high - low for _, low, high in spans}
     is_shared = len(widths) == 1 and not any(".." in one.text for one in given)
+    tolerance = widths.pop() / 2 if is_shared else NOTHING
+    rounding = find_rounding(spans, tolerance) if is_shared else None
     rows = []
     for one, low, high in spans:
         if low > high:
             raise NotUnderstood("a range ends before it begins.")
         ends = [(low + high) / 2] if is_shared or low == high else [low, high]
+        if rounding:
+            ends = [Decimal(write_decimal(rounding.apply(Fraction(end)))) for end in ends]
         rows.append(value_row(entry, one, "..".join(map(spelled, ends))))
-    tolerance = widths.pop() / 2 if is_shared else NOTHING
+    if rounding and not tolerance:
+        tolerance = Decimal(write_decimal(rounding.find_margin(Fraction(spans[0][1]))))
+        entry.written.prompt += f"\n\n{rounding.describe()}"
+        entry.note(f"Its key was rounded, and students are told: “{rounding.describe()}”")
     become(entry, "numeric", rows, atol=spelled(tolerance) if tolerance else "")
+
+
+def find_rounding(
+    spans: Sequence[tuple[Answer, Decimal, Decimal]], tolerance: Decimal
+) -> precision.Rounding | None:
+    """A key that is a fraction, or that a spreadsheet has computed, is rounded as with variants."""
+    for one, low, high in spans[:1]:
+        key = (low + high) / 2
+        is_long = len(key.normalize().as_tuple().digits) > precision.CALCULATOR_DIGITS
+        if typed_keys.RATIO.search(one.text) or (is_long and key.adjusted() < 6 and not tolerance):
+            return precision.choose_rounding(Fraction(key), Fraction(tolerance))
+    return None
 
 
 def spelled(value: Decimal) -> str:

@@ -13,6 +13,12 @@ MULTIPLIER = re.compile(rf"(?:{'|'.join(units.MULTIPLIERS)}|k)s?\b ?", re.IGNORE
 PLURAL = re.compile(r" (?:[a-z]+ )?[a-z]{2,}s")
 RATIO = re.compile(r"(\d+) ?/ ?(\d+)")
 PLUS_MINUS = re.compile(r"±|\+ ?/ ?[-−–]|\+-")
+OR = re.compile(
+    r",? \(?(?:or(?! (?:more|less|fewer|later|not)\b)|(?:also )?accept:?|aka) "
+    r"|(?<=[^\W\d]{2}) [/|] (?=\w\w)",
+    re.IGNORECASE,
+)
+GLOSSED = re.compile(r"(\w[^()]+) \((\w[^()]+)\)")  # "2PC (two-phase commit)"
 SIGNS = ("%", "dollar", "euro", "pound", "time")  # as `units` names them
 
 
@@ -42,6 +48,14 @@ def split_tolerance(key: str, prompt: str) -> tuple[str, str]:
         return key, ""
     unit = find_unit(rest[0])
     return value if find_unit(value) or unit == "%" else f"{value} {unit}".strip(), rest[0]
+
+
+def split_alternatives(key: str) -> list[str]:
+    """Of "2PC or two-phase commit". Empty if the key is one answer."""
+    if not OR.search(key):
+        return list(glossed.groups()) if (glossed := GLOSSED.fullmatch(key)) else []
+    parts = (one.strip() for part in OR.split(key) for one in part.split(", "))
+    return [one if "(" in one else one.removesuffix(")") for one in parts if one]
 
 
 def read_tolerance(text: str, key: Decimal, unit: str) -> Decimal | None:

@@ -38,14 +38,51 @@ MARKDOWN_SIGNS = re.compile(
 
 
 def convert(
-    data: bytes, filename: str, titled: bool = False, chosen: Sequence[str] | None = None
+    data: bytes,
+    filename: str,
+    titled: bool = False,
+    chosen: Sequence[str] | None = None,
+    charset: str = "",
 ) -> Document:
-    """`chosen` has the paths that the author ticked among `list_candidates`. Raises Refused."""
+    """`chosen` has the paths that the author ticked among `list_candidates`, and `charset` is their
+    answer to `find_guess`. Raises Refused.
+    """
+    data = recode(data, charset)
     if notes := list_notes(data, filename):
         from lessons.pasting.notes import assembly  # a paste should not wait for its parser
 
+        notes |= {path: recode(text, charset) for path, text in select_texts(notes).items()}
         return gate.screen(*assembly.convert_notes(notes, titled, chosen))
     return gate.screen(*convert_document(data, filename, titled))
+
+
+def select_texts(notes: dict[str, bytes]) -> dict[str, bytes]:
+    return {path: data for path, data in notes.items() if path.lower().endswith(SUFFIXES)}
+
+
+def guess_encoding(data: bytes) -> charsets.Guess | None:
+    with suppress(charsets.Undecodable):  # which its reader will report
+        return charsets.decode(data)[1]
+    return None
+
+
+def recode(data: bytes, charset: str) -> bytes:
+    """As UTF-8, if its encoding would otherwise be guessed."""
+    with suppress(charsets.Undecodable):
+        if charset and guess_encoding(data):
+            return charsets.decode(data, charset)[0].encode()
+    return data
+
+
+def find_guess(data: bytes, filename: str) -> charsets.Guess | None:
+    """About the first text that is not Unicode. Raises Refused."""
+    texts = select_texts(list_notes(data, filename)).values() or [data]
+    return next(filter(None, map(guess_encoding, texts)), None)
+
+
+def survey(data: bytes, filename: str) -> tuple[list[Candidate], charsets.Guess | None]:
+    """What the author chooses before the conversion. Raises Refused."""
+    return list_candidates(data, filename), find_guess(data, filename)
 
 
 def convert_document(data: bytes, filename: str, titled: bool) -> tuple[Document, list[Cut]]:

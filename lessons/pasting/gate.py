@@ -30,7 +30,7 @@ def screen(document: Document, hidden: Iterable[Cut] = ()) -> Document:
     text = LEAD + document.text
     reason = "" if document.pages else private_titles.judge_title(document.title)
     whole = Cut(0, len(text), Omission(reason=reason, source=text))
-    found = [whole] if reason else Screener(text, document.pages).find_cuts()
+    found = [whole] if reason else Screener(text, document.pages, document.title).find_cuts()
     own = [
         cut._replace(start=cut.start and cut.start + len(LEAD), end=cut.end and cut.end + len(LEAD))
         if not cut.omission.replaces

@@ -105,8 +105,8 @@ def find_named(soup: BeautifulSoup) -> list[tuple[Tag, str]]:
         reasons = list(map(private_names.judge_markup, list_classes(tag)))
         if tag.name == "aside" and "notes" in list_classes(tag):  # of reveal.js
             reasons.append(private_titles.STAFF_NOTES)
-        if tag.name == "details" and (summary := tag.find("summary", recursive=False)):
-            reasons.append(private_titles.judge_title(" ".join(summary.get_text().split())))
+        if tag.name == "details":
+            reasons.append(private_titles.FOLDED)
         if reason := next(filter(None, reasons), ""):
             found.append((tag, f"A passage was left out. {reason}"))
     return found

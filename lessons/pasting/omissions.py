@@ -6,7 +6,7 @@ read from the text too, so undoing a tick in the editor needs no bookkeeping.
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 HIDDEN = "Hidden text was left out."
@@ -21,6 +21,9 @@ class Omission:
     source: str  # Markdown, with the line breaks or the space that set it off
     replaces: str = ""  # what the text has instead, such as a cropped picture
     footnotes: str = ""  # that only this source calls
+    pages: dict[str, str] = field(
+        default_factory=dict
+    )  # that begin in it, as front matter has them
     after: str = ""  # the text before it, unless it directly follows another omission
     before: str = ""
 

@@ -3,7 +3,7 @@
 | Begins with | Reaches to |
 |---|---|
 | a heading | the next heading of its level |
-| a label on a line by itself | the next heading, rule or exercise |
+| a label on a line by itself | the next heading, rule, exercise or numbered question |
 | a label before its text | the end of its paragraph, with the code or the list that it leads to |
 | “Solution:” or “Answer:” in an exercise | the next heading, question or label |
 | a label that opens an item or a quotation | the end of that |
@@ -31,6 +31,7 @@ from lessons.content.text_limits import PARAGRAPH_MAX
 from lessons.pasting import private_choices as choices
 from lessons.pasting import private_titles as titles
 from lessons.pasting.omissions import Cut, Omission
+from lessons.pasting.private_titles import Asked
 
 MARKUP = re.compile(r"\\(.)|\*+|\b_+(?=[^\W_])|(?<=[^\W_])_+\b|~~|\]\([^()]*+\)|\{#[\w-]+\}$")
 CODE = re.compile(r"(?<![`\\])(`++)[^`]*+\1")
@@ -56,6 +57,7 @@ REGION = re.compile(r"^[^\w\n]*+BEGIN SOLUTION", re.MULTILINE)
 REPLY = re.compile(r"A(?::| ?\d+[.:)])")
 LETTER_LABEL = re.compile(r"\b([ABQ])\d*\**:")
 NEXT_POINT = re.compile(r"(?:(?:First|Second|Third)(?:ly)?|Therefore|Thus|Hence),")
+ORDINAL = re.compile(r"\(?(?:(\d{1,3})[.)]|([a-h])\)) ")
 OUTPUT = "*Output:*"  # as a notebook's reader writes it
 CONTENT = ("paragraph", "ordered_list", "table", "blockquote")
 BAR = re.compile(r"(?<!\\)\|")
@@ -87,25 +89,27 @@ def get_rows(block: Block) -> tuple[int, int]:
     return block.map or (0, 0)
 
 
-def is_lone_label(markdown: str) -> bool:
+def is_lone_label(markdown: str, asked: Asked = Asked.JUST) -> bool:
     """Whether it has no text of its own, as "**Solution:**" has none."""
     words = read_words(markdown[:LOOKAHEAD])
     is_sentence = words.endswith(".") and not markdown.startswith("*") and " " in words
-    return not (OWN_TEXT.search(words) or is_sentence) and bool(titles.judge_name(words))
+    is_label = words.endswith(":") or markdown[0:1] == markdown[-1:] == "*"
+    reason = titles.judge_name(words, asked if is_label else None)
+    return bool(reason) and not (OWN_TEXT.search(words) or is_sentence)
 
 
-def judge_start(markdown: str) -> str:
+def judge_start(markdown: str, asked: Asked) -> str:
     """Returns the reason if the first line begins with a label, or is one."""
     line = markdown[:LOOKAHEAD].partition("\n")[0].removesuffix("\\")
     words, bold = read_words(line), BOLD_LEAD.match(line)
     if bold and titles.BLANK.fullmatch(read_words(line[bold.end() :])):
         return ""
     if BOLD_LINE.fullmatch(line):
-        return titles.judge_label(words) or titles.judge_title(words)
+        return titles.judge_label(words, asked) or titles.judge_title(words, asked)
     return (
-        titles.judge_label(words)
-        or (titles.judge_name(words) if is_lone_label(line) else "")
-        or (titles.judge_name(read_words(bold[2])) if bold else "")
+        titles.judge_label(words, asked)
+        or (titles.judge_name(words, asked) if is_lone_label(line, asked) else "")
+        or (titles.judge_name(read_words(bold[2]), asked) if bold else "")
     )
 
 
@@ -118,16 +122,22 @@ def name_exercise(markdown: str) -> str:
 class Screener:
     """`page_ids` are those of headings that their author has already ticked."""
 
-    def __init__(self, text: str, page_ids: Collection[str] = ()) -> None:
+    def __init__(self, text: str, page_ids: Collection[str] = (), title: str = "") -> None:
         self.text, self.lines = text, text.split("\n")
         self.ticked = tuple(f"{{#{id}}}" for id in page_ids)
         self.starts = [0, *(line_end.end() for line_end in re.finditer("\n", text)), len(text) + 1]
         self.follows_question = False
+        self.has_question = bool(titles.OF_WORK.search(title))
+        self.is_motivating = False  # under "The problem", whose questions the lecture answers
         self.is_among_choices = False  # nothing but choices has followed the question
         self.exercise = ""  # the name of the one that the text is in
         self.exercises: set[str] = set()  # that were set so far
         self.is_in_key = False  # after a slide such as "Solutions", which may open a part
         self.last_slide = ("", "")  # its title, and the reason if it was cut
+
+    @property
+    def asked(self) -> Asked:
+        return Asked.JUST if self.follows_question else Asked(self.has_question)
 
     def find_cuts(self) -> list[Cut]:
         """In order, and without overlaps."""
@@ -175,6 +185,7 @@ class Screener:
             reason, stop = self.judge_block(blocks, at)
             if reason:
                 yield from self.cut_passage(blocks[at:stop], reason)
+                self.follows_question &= block.type != "heading"
             elif SLIDE.match(get_content(block)):
                 yield from self.screen_slide(block)
             elif block.type == "table":
@@ -193,7 +204,12 @@ class Screener:
             at = stop
 
     def note_question(self, markdown: str, is_new_topic: bool) -> None:
-        is_asking = bool(titles.ASKING.search(markdown))
+        if is_new_topic:
+            title = titles.ORNAMENT.sub("", read_words(markdown[:LOOKAHEAD]))
+            self.is_motivating = bool(titles.MOTIVATING.match(title))
+        is_rhetorical = self.is_motivating and not name_exercise(markdown)
+        is_asking = bool(titles.ASKING.search(markdown)) and not is_rhetorical
+        self.has_question |= is_asking
         self.follows_question = is_asking or (self.follows_question and not is_new_topic)
         if is_new_topic:
             self.is_among_choices = is_asking
@@ -206,6 +222,8 @@ class Screener:
         words = read_words(markdown[:LOOKAHEAD].partition("\n")[0])
         if (self.exercise or self.follows_question) and titles.GRADING.match(words):
             return titles.STAFF_NOTES
+        if self.follows_question and titles.TELLING.match(words):
+            return titles.ANSWERS
         if self.exercise.startswith("q") and (reply := REPLY.match(words)):
             is_choice = LETTER_LABEL.findall(self.text, offset, offset + LOOKAHEAD)[1:2] == ["B"]
             is_blank = titles.BLANK.fullmatch(words[reply.end() :].strip())
@@ -213,7 +231,7 @@ class Screener:
         line = self.lines[bisect_right(self.starts, offset) - 1][:LOOKAHEAD]
         if self.follows_question and choices.is_choice(line) and not name_exercise(markdown):
             markdown = choices.AFTER_QUESTION.sub("", markdown[:LOOKAHEAD].partition("\n")[0])
-        return judge_start(markdown)
+        return judge_start(markdown, self.asked)
 
     def is_open_answer(self, cut: Cut, paragraph: Block) -> bool:
         """Whether it ends the paragraph of an exercise, and so may go on below it."""
@@ -226,11 +244,11 @@ class Screener:
         """Returns the reason if a passage begins with this block, and the index after its end."""
         block, content = blocks[at], get_content(blocks[at])
         if block.type == "heading" and not content.endswith(self.ticked):
-            if reason := titles.judge_title(read_words(content), self.follows_question):
+            if reason := titles.judge_title(read_words(content), self.asked):
                 return reason, self.find_section_end(blocks, at)
         elif block.type == "paragraph" and not SLIDE.match(content):
             if caption := CAPTION.fullmatch(content):
-                return titles.judge_title(read_words(caption[1])), at + 1
+                return titles.judge_title(read_words(caption[1]), self.asked), at + 1
             if reason := self.judge_in_context(content, self.starts[get_rows(block)[0]]):
                 is_title = BOLD_LINE.fullmatch(content) and not OWN_TEXT.search(content)
                 if is_title or is_lone_label(content) or is_tex_part(content):
@@ -263,6 +281,8 @@ class Screener:
             return False
         if is_tex_part(title):
             return is_tex_part(content) or "\\end{" in get_content(blocks[stop - 1])
+        if not (is_key or is_second) and is_next_question(blocks, at, stop):
+            return True
         if block.type == "heading" and first.type == "heading":
             return block.tag <= first.tag
         if block.type == "heading":  # which is what a short answer in plain text is taken for
@@ -338,7 +358,7 @@ class Screener:
     def screen_slide(self, paragraph: Block) -> Iterator[Cut]:
         """Each row is a step, whose description begins with the title or with what it adds."""
         first, stop = get_rows(paragraph)
-        follows_question = self.follows_question
+        asked = self.asked
         last_title, last_reason = self.last_slide
         for row in range(first, stop):
             if not (step := SLIDE.match(self.lines[row])):
@@ -348,14 +368,15 @@ class Screener:
             subject = titles.CONTINUED.sub("", title[:LOOKAHEAD])
             is_continued = subject != title[:LOOKAHEAD] and last_title.startswith(subject)
             is_repeated = self.is_in_key and name_exercise(title) in self.exercises
-            reason = titles.ANSWERS if is_repeated else titles.judge_title(title, follows_question)
+            reason = titles.ANSWERS if is_repeated else titles.judge_title(title, asked)
             reason = reason or (last_reason if is_continued else "")
             if row == first:
                 self.last_slide = (last_title if is_continued else title, "")
                 self.is_in_key = is_repeated or bool(reason and PLURAL.search(title))
                 self.note_question(words, is_new_topic=True)
-            follows_question = self.follows_question
-            labels = (judge_slide_line(line, follows_question) for line in others)
+                self.follows_question &= not reason
+            asked = self.asked
+            labels = (judge_slide_line(line, asked) for line in others)
             if reason := reason or next(filter(None, labels), ""):
                 self.last_slide = (self.last_slide[0], reason)
                 yield self.cut_rows(row, stop, reason)
@@ -402,6 +423,25 @@ def find_paragraph_end(blocks: Sequence[Block], at: int, is_long: bool) -> int:
     return stop
 
 
+def list_ordinals(block: Block) -> range:
+    """The numbers of its items, or the number or letter with which it begins."""
+    if block.type == "ordered_list":
+        start = int(block.attrs.get("start", 1))
+        return range(start, start + len(block.children))
+    if not (found := ORDINAL.match(read_words(get_content(block)[:LOOKAHEAD]))):
+        return range(0)
+    number = int(found[1]) if found[1] else ord(found[2])
+    return range(number, number + 1)
+
+
+def is_next_question(blocks: Sequence[Block], at: int, stop: int) -> bool:
+    """Whether this block goes on with a numbering that the solution at `at` has not begun."""
+    own = list_ordinals(blocks[stop])
+    if not own or own[0] in (1, ord("a")):
+        return False
+    return not any(own[0] - 1 in list_ordinals(block) for block in blocks[at:stop])
+
+
 def stands_alone(block: Block, above: Block) -> bool:
     """Code, lists and outputs belong to the text above them, and a label to what it announces."""
     content, lead = get_content(block), get_content(above)
@@ -437,12 +477,13 @@ def find_outputs_end(blocks: Sequence[Block], at: int) -> int:
     return stop
 
 
-def judge_slide_line(line: str, follows_question: bool) -> str:
+def judge_slide_line(line: str, asked: Asked) -> str:
     """Why a line below a slide's title is private, or "". An outline may well list "Solution"."""
+    follows_question = asked == Asked.JUST
     if titles.EXPLAINING.match(line) or titles.is_answer(line.rstrip(".")):
         return titles.ANSWERS if follows_question else ""
     is_marked = choices.remove_marks(f"- {line}", follows_question) != f"- {line}"
-    return titles.judge_label(line) or (choices.MARKED if is_marked else "")
+    return titles.judge_label(line, asked) or (choices.MARKED if is_marked else "")
 
 
 def find_answer_columns(head: Sequence[str]) -> set[int]:
@@ -452,7 +493,7 @@ def find_answer_columns(head: Sequence[str]) -> set[int]:
     return {
         n
         for n, name in enumerate(names)
-        if n and titles.judge_name(name) and (is_quiz or ANSWER_COLUMN.search(name))
+        if n and titles.judge_name(name, Asked(is_quiz)) and (is_quiz or ANSWER_COLUMN.search(name))
     }
 
 

@@ -53,7 +53,7 @@ def test_a_pasted_solution_starts_unticked_and_one_tick_brings_it_back(new_lesso
     else:
         transfer(page, texts=PASTES[kind])
     review = page.get_by_role("dialog", name="Review the import")
-    expect(review.get_by_role("checkbox")).to_be_focused(timeout=WAIT_MS)
+    expect(review.get_by_label("Show to students")).to_be_focused(timeout=WAIT_MS)
     expect(review).to_contain_text(ANSWER)
     screened = text_of(page)
     assert QUESTION in screened and ANSWER not in screened
@@ -63,6 +63,11 @@ def test_a_pasted_solution_starts_unticked_and_one_tick_brings_it_back(new_lesso
     page.keyboard.press("Space")
     confirm(review, "Done")
     assert text_of(page) == screened
+    if kind == "Markdown":
+        press(page, "Review the import")
+        review.get_by_label("Keep this section: Votes").click()
+        expect(review.get_by_label("Show to students").first).to_be_focused(timeout=WAIT_MS)
+        assert QUESTION not in text_of(page) and "## Reads" in text_of(page)
 
 
 @pytest.mark.full
@@ -72,7 +77,7 @@ def test_plain_text_that_replaces_a_paste_is_reviewed_once(new_lesson):
     html = f"<p><b>{QUESTION}</b><p>Answer: {ANSWER}"
     transfer(page, texts={"text/plain": plain, "text/html": html})
     review = page.get_by_role("dialog", name="Review the import")
-    expect(review.get_by_role("checkbox")).to_be_focused(timeout=WAIT_MS)
+    expect(review.get_by_label("Show to students")).to_be_focused(timeout=WAIT_MS)
     confirm(review, "Done")
     page.get_by_role("button", name="Use the plain text instead").click()
     expect(review.get_by_role("status").last).to_have_text("1 of 1 left out", timeout=WAIT_MS)

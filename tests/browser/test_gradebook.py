@@ -48,6 +48,23 @@ def focused(page):
     )
 
 
+def test_a_menu_of_the_preview_reads_the_file_again_and_keeps_the_focus(page, school):
+    log_in(page, school["address"], school["ines"])
+    page.goto(f"{school['address']}{school['path']}import/")
+    data = "username;name;Foredrag /20\nada;Søren Kjær;21\n".encode("cp1252")
+    page.get_by_label("File").set_input_files({"name": "a.csv", "mimeType": "", "buffer": data})
+    page.get_by_role("button", name="Preview the changes").click()
+    menu = page.get_by_label("Foredrag /20")
+    menu.focus()
+    menu.select_option(label="Marks for Talk")
+    page.get_by_text("42 of 40").wait_for()
+    assert page.evaluate("document.activeElement.name") == "role"
+    page.get_by_label("Why").fill("Bonus")
+    page.get_by_label("Count 1 mark above the maximum as extra credit").check()
+    page.get_by_role("button", name="Set 1 number").click()
+    page.get_by_text("1 grade is set.").wait_for()
+
+
 def test_arrow_keys_walk_through_the_cells_and_enter_explains_one(page, school):
     log_in(page, school["address"], school["ines"])
     page.goto(school["address"] + school["path"])

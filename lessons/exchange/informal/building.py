@@ -150,11 +150,18 @@ def add_typed_answer(entry: Entry, draft: Draft) -> None:
     key, tolerance = typed_keys.split_tolerance(text, entry.written.prompt)
     if tolerance or typed_keys.is_numeric(key, entry.written.prompt):
         add_number(entry, key, tolerance)
-    elif len(text.split()) <= TYPED_WORDS_MAX:
+    elif (others := typed_keys.split_alternatives(text)) and all(map(can_be_typed, others)):
+        entry.note(f"Each of these is accepted: {', '.join(f'“{one}”' for one in others)}.")
+        translation.short(entry, [Answer(text=one, share=ALL) for one in (*others, text)])
+    elif can_be_typed(text):
         translation.short(entry, [Answer(text=text, share=ALL)])
     else:
         entry.note("Its answer is too long to be typed exactly, so it became an essay.")
         add_essay(entry, text)
+
+
+def can_be_typed(text: str) -> bool:
+    return len(text.split()) <= TYPED_WORDS_MAX
 
 
 def add_number(entry: Entry, key: str, tolerance: str) -> None:
@@ -164,7 +171,7 @@ def add_number(entry: Entry, key: str, tolerance: str) -> None:
     if size is None:
         raise NotUnderstood(f"its tolerance “{tolerance[:40]}” cannot be read.")
     span = translation.around(value, size) if size else (value, value)
-    translation.numeric(entry, [Answer(share=ALL, span=span)])
+    translation.numeric(entry, [Answer(text=key, share=ALL, span=span)])
 
 
 def add_essay(entry: Entry, model_answer: str) -> None:

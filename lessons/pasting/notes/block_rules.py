@@ -32,7 +32,6 @@ THEOREMS = {
 CALLOUTS = {"note", "tip", "hint", "info", "important", "warning", "caution", "danger", "new"}
 CALLOUTS |= {"proof", "solution", "remark", "aside", "success", *THEOREMS.values()}
 FOLDING = ("details", "dropdown", "spoiler")
-FOLDED = "Folded text is now always visible. Check that it gives no answer away."
 
 
 def add_block_rules(parser: MarkdownIt) -> None:
@@ -55,13 +54,12 @@ def push_html(state: StateBlock, html: str, start: int, end: int) -> None:
     token.content, token.map, state.line = html, [start, end], end
 
 
-def make_title(kind: str, title: str, markers: str) -> list[Token]:
-    """`markers` has the remark for a box that was folded."""
-    opening = f'<p class="callout-title{" folded" * bool(markers)}" title="{escape(kind)}">'
+def make_title(kind: str, title: str, is_folded: bool) -> list[Token]:
+    opening = f'<p class="callout-title{" folded" * is_folded}" title="{escape(kind)}">'
     return [
         Token("html", "", 0, content=opening),
         Token("inline", "", 0, content=title, children=[]),
-        Token("html", "", 0, content=f"</p><p>{markers}</p>"),
+        Token("html", "", 0, content="</p>"),
     ]
 
 
@@ -78,8 +76,7 @@ def read_indented(state: StateBlock, start: int, end: int, silent: bool) -> bool
         stop += 1
     title = re.sub(r'^(?:inline(?: end)? *)?(?:"(.*)"$)?', r"\1", match["title"].strip())
     push_html(state, "<blockquote>", start, start + 1)
-    markers = state.env["note"].mark(FOLDED) if match["sign"] == "???" else ""
-    state.tokens += make_title(match["kind"], title, markers)
+    state.tokens += make_title(match["kind"], title, match["sign"] == "???")
     outer = state.blkIndent, state.lineMax
     state.blkIndent, state.lineMax = min(depths), stop
     state.md.block.tokenize(state, start + 1, stop)
@@ -110,7 +107,7 @@ def read_fence(state: StateBlock, start: int, end: int, silent: bool) -> bool:
     push_html(state, f'<section id="{escape(name)}" class="{role}">', start, start + 1)
     if is_callout:
         is_folded = attributes.get("collapse", "").lower() == "true" or kind in FOLDING
-        state.tokens += make_title(kind, title, state.env["note"].mark(FOLDED) if is_folded else "")
+        state.tokens += make_title(kind, title, is_folded)
     return True
 
 
@@ -175,5 +172,6 @@ def read_alerts(state: StateCore) -> None:
     for at in reversed(range(len(tokens) - 2)):
         if tokens[at].type == "blockquote_open" and (match := ALERT.match(tokens[at + 2].content)):
             tokens[at + 2].content = tokens[at + 2].content[match.end() :]
-            markers = state.env["note"].mark(FOLDED) if match["fold"] == "-" else ""
-            tokens[at + 1 : at + 1] = make_title(match["kind"], match["title"], markers)
+            tokens[at + 1 : at + 1] = make_title(
+                match["kind"], match["title"], match["fold"] == "-"
+            )

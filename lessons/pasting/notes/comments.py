@@ -11,7 +11,9 @@ LEFT_OUT = "Comments and speaker notes were left out."
 UNCLOSED = "A comment is never closed, so the rest of its file or cell was left out."
 HIDING = r"\.(?:notes|speaker-notes?|hidden|d-none)(?![\w-])"
 PRIVATE_BOX = r"(?:speaker[_-]?notes?|notes|comment|hidden)"
+SEPARATOR = re.compile(r"\n(?:\n-{2,}|\n\*{3}|---) *\n")  # which may be one of slides
 SLIDE_END = re.compile(r"(?=\n-{2,4} *\n)|\Z")
+HEADING = re.compile(r"\n\n#{1,3} ")
 OPENING = compile_outside_code(
     r"(?P<slide><!-- *\.slide:[^>]*data-visibility=.hidden)"
     r"|(?P<html>(?<!\\)<!(?=--))"
@@ -21,6 +23,7 @@ OPENING = compile_outside_code(
     rf"|(?P<div>(?<!:):{{3,}}+ *+(?:(?:notes|hidden|\{{notes\}})[ :]*$"
     rf"|\{{.{{0,500}}?{HIDING}.*))"
     r"|(?P<jsx>\{\{?-? */\*(?=\s|[^{}\n]*\*/))"
+    r"|(?<![^\n]\n)(?P<aside>^(?:%|//|\.\.)(?= +\w(?!.*::)))"  # as in LaTeX, C or Sphinx
     r"|(?P<percent>^[ \t]*+%(?!%))|(?P<speaker>^ *+(?i:notes?):)"
     rf"|(?P<shortcode>\{{\{{[<%] *(?:note(?= *[>%])|{PRIVATE_BOX})(?![\w-])"
     r"[^{}]*(?<!/)[>%]\}\})"
@@ -38,6 +41,7 @@ CLOSINGS = {
     "critic": re.compile(r"<<\}"),
     "jsx": re.compile(r"\*/ *-?\}\}?"),
     "percent": re.compile("$", re.MULTILINE),
+    "aside": re.compile(r"(?=\n(?!%|//|\.\.))|\Z"),
     "speaker": SLIDE_END,
     "slide": SLIDE_END,
     "shortcode": re.compile(rf"\{{\{{[<%] */ *(?:note|{PRIVATE_BOX}) *[>%]\}}\}}"),
@@ -54,16 +58,17 @@ def is_opening(markup: str) -> bool:
 
 def remove_comments(text: str, note: Note) -> str:
     is_percent_code = get_suffix(note.path) in (".ipynb", ".qmd", ".rmd")  # `%%time`, `7 %% 2`
+    is_deck = note.is_reveal or bool(SEPARATOR.search(text))
     pieces, kept_from, position = [], 0, 0
     while opening := OPENING.search(text, position):
         position = opening.end()
         is_code = opening["code"] or (opening["obsidian"] and is_percent_code)
-        is_text = (opening["percent"] and not note.is_myst) or (
-            opening["speaker"] and not note.is_reveal
-        )
+        is_text = (opening["percent"] and not note.is_myst) or (opening["speaker"] and not is_deck)
         if is_code or is_text:
             continue
         comment, end = read_comment(opening)
+        if opening["speaker"] and not note.is_reveal and (heading := HEADING.search(comment)):
+            comment, end = comment[: heading.start()], position + heading.start()
         pieces += [
             text[kept_from : opening.start()],
             note.omit(LEFT_OUT if end else UNCLOSED, comment),

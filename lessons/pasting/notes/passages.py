@@ -12,7 +12,7 @@ from lessons.pasting.notes.conditions import Verdict
 from lessons.pasting.notes.inline_rules import ELEMENTS, read_attributes
 from lessons.pasting.notes.note import CODE, Note, compile_outside_code
 from lessons.pasting.private_names import is_restricting, judge_markup
-from lessons.pasting.private_titles import judge_title
+from lessons.pasting.private_titles import FOLDED
 
 UNCLOSED = "A condition is never closed, so the rest of its file was left out."
 LOOPS = "A template's conditions and loops are not run, so they were left out with their text."
@@ -228,9 +228,10 @@ def judge_wrapper(opening: Match, end: int | None, note: Note) -> Passage | None
     name = NAME.findall(opening[0])[0]
     if end is None or comments.is_opening(opening[0]):
         return None
-    titles = re.findall(r"[\"']([^\"']*)[\"']", opening[0])
-    if judge_markup(name) or (FOLDING.search(name) and any(map(judge_title, titles))):
+    if judge_markup(name):
         return enclose(opening, end, solutions.LEFT_OUT)
+    if FOLDING.search(name) and not opening[0].startswith("<details"):  # which keeps its title
+        return enclose(opening, end, f"A passage was left out. {FOLDED}")
     if not conditions.is_styling(name) and name.lower() not in ELEMENTS:
         return enclose(opening, end, conditions.UNKNOWN_TEMPLATE)
     return leave_out(opening, end, conditions.judge_attributes(read_tag(opening[0]), note))

@@ -76,6 +76,8 @@ def remove_hidden(soup: BeautifulSoup, note: Note) -> None:
         elif title.parent and judge_markup(str(title.get("title"))):
             title.parent["class"] = str(title["title"])
             title.insert(0, "" if get_words(title) else str(title["title"]).capitalize())
+        elif title.parent and "folded" in list_classes(title):
+            title.parent.name, title.name = "details", "summary"
     for tag in soup.find_all(class_=True):
         classes = list_classes(tag)
         is_conditional = "conditional" in classes
@@ -163,9 +165,6 @@ def convert_callouts(soup: BeautifulSoup, note: Note) -> None:
             title.insert(0, f"{kind}: ")
         title.append(note.mark(CALLOUT))
         embolden(title)
-    for box in soup.find_all("details"):
-        box.name = "blockquote"
-        box.append(note.mark(block_rules.FOLDED))
 
 
 def embolden(tag: Tag) -> None:

@@ -10,9 +10,6 @@ from lessons.pasting.notes.note import Note
 from lessons.pasting.report import MARKER
 
 UNKNOWN = "This looks like markup that the site does not understand, so readers see it as typed."
-MAY_BE_PRIVATE = (
-    "This may be a comment or a speaker note, and it was kept. Check that readers may see it."
-)
 MARKUP = re.compile(
     r"</[A-Za-z][\w.:-]*>|<[A-Za-z][\w.:-]*(?: +[\w:-]+=[^<>]*|\s*/)>"  # components, unknown tags
     r"|\{\{.{0,300}?\}\}|\{%.{0,300}?%\}|\{#\w.{0,300}?\}"  # templates
@@ -21,22 +18,14 @@ MARKUP = re.compile(
     r"|\\[a-zA-Z]{2,}\{[^{}]*\}|^(?::{3}|!!! |\.\. [\w-]+::|#\+\w+|export (?:const|default) ).*"
 )
 ROLE = re.compile(r"(?:\{[a-z][\w:-]*\}|(?<!\S):[a-z][\w:-]*:)$")  # before a span of code
-COMMENT = re.compile(r"(?:%|//|\.\.) +\w(?!.*::)")
-SPEAKER_NOTE = re.compile(r"notes?:", re.IGNORECASE)
 
 
 def mark_markup(soup: BeautifulSoup, note: Note) -> None:
-    has_slides = soup.find("hr") is not None
     for text in soup.find_all(string=True):
         if text.find_parent(["pre", "code", "kbd", "svg"]):
             continue
         words, after = MARKER.sub("", str(text)), text.next_sibling
         is_before_code = isinstance(after, Tag) and after.name == "code"
         found = MARKUP.search(words) or (ROLE.search(words) if is_before_code else None)
-        is_first = text.previous_sibling is None and text.parent and text.parent.name == "p"
-        if is_first and (COMMENT.match(words) or (has_slides and SPEAKER_NOTE.match(words))):
-            text.insert_after(note.mark(MAY_BE_PRIVATE))
-        elif found and not re.match(
-            r"\{\{-? *(?:site|page|config)\.|\\(?:eqref|ref|cite)", found[0]
-        ):
+        if found and not re.match(r"\{\{-? *(?:site|page|config)\.|\\(?:eqref|ref|cite)", found[0]):
             text.insert_after(note.mark(UNKNOWN, found[0]))  # the others have their own remarks

@@ -3,24 +3,54 @@
 // (lessons/pasting/notes/proposal.py) and keeps nothing, so the archive is then sent again with it.
 import { button, el } from "../../player/dom.js";
 import { openDialog } from "./dialog.js";
+import { drawEncoding } from "./encoding_field.js";
 import { iconButton } from "./icons.js";
 
+/** @import { Guess } from "./encoding_field.js" */
 /** @typedef {{path: string, title: string, use: string, reason: string}} Candidate */
 
 /** @type {Record<string, string>} */
 const USES = { attachment: "Linked for download", part: "Included in a page" };
 
 /**
- * Gives the form field `chosen`, which is empty if there is nothing to choose, or null after
- * Cancel. `send(fields)` posts the file. `earlier` is a choice that the site refused, to amend.
+ * Gives the form fields `chosen` and `encoding`, each empty if there is nothing to choose, or null
+ * after Cancel. `send(fields)` posts the file. `earlier` is a choice that the site refused, to amend.
  * @param {File} file
- * @param {(fields: Record<string, string>) => Promise<{files: Candidate[]}>} send
- * @returns {Promise<string | null>}
+ * @param {(fields: Record<string, string>) => Promise<{files: Candidate[], guess: Guess | null}>} send
+ * @returns {Promise<{chosen: string, encoding: string} | null>}
  */
 export async function chooseFiles(file, send, earlier = "") {
-  if (!/\.(zip|md|markdown|mdown|mdx|qmd|rmd|ipynb)$/i.test(file.name)) return "";
-  const { files } = await send({ step: "files" });
-  if (files.length < 2 && !files[0]?.reason) return "";
+  if (!/\.(zip|md|markdown|mdown|mdx|qmd|rmd|ipynb|txt|html?)$/i.test(file.name))
+    return { chosen: "", encoding: "" };
+  const { files, guess } = await send({ step: "files" });
+  const encoding = guess ? await askEncoding(file, guess) : "";
+  if (encoding === null) return null;
+  const chosen = files.length < 2 && !files[0]?.reason ? "" : await askFiles(file, files, earlier);
+  return chosen === null ? null : { chosen, encoding };
+}
+
+/** @param {File} file @param {Guess} guess @returns {Promise<string | null>} */
+function askEncoding(file, guess) {
+  return new Promise((resolve) => {
+    let { encoding } = guess;
+    let isAccepted = false;
+    const menu = drawEncoding(guess, (chosen) => {
+      encoding = chosen;
+    });
+    const submit = () => {
+      isAccepted = true;
+    };
+    const title = `Check the encoding of ${file.name}`;
+    const { element } = openDialog({ title, action: "Continue", body: [menu], submit });
+    element.addEventListener("close", () => resolve(isAccepted ? encoding : null));
+  });
+}
+
+/**
+ * @param {File} file @param {Candidate[]} files @param {string} earlier
+ * @returns {Promise<string | null>}
+ */
+function askFiles(file, files, earlier) {
   return new Promise((resolve) => {
     const list = drawChoice(files, JSON.parse(earlier || "[]"));
     const dialog = openDialog({

@@ -5,12 +5,19 @@ import { button, el } from "../../player/dom.js";
 import { openDialog } from "./dialog.js";
 
 /** @import { Editor } from "./slides/types.js" */
-/** @typedef {{html: string, id?: string, reason?: string, instead?: string}} Row */
-/** @typedef {{source: string, ticked: Record<string, boolean>, rows: Row[] | null}} Answer */
+/** @typedef {{part?: string, kind?: string, title?: string}} Part A section or a slide. */
+/** @typedef {{html: string, id?: string, reason?: string, instead?: string} & Part} Row */
+/**
+ * @typedef {object} Answer
+ * @property {string} source
+ * @property {string} toggled
+ * @property {Record<string, boolean>} ticked
+ * @property {Row[] | null} rows
+ */
 
 const HELP =
-  "Students get this text, except for the marked parts. Tick a part to bring it back. " +
-  "Publishing deletes the parts that stay unticked.";
+  "Students get this text, except for the marked parts. Tick a part to bring it back, or untick " +
+  "a section or a slide to leave it out. Publishing deletes the parts that stay unticked.";
 const RETRY_MS = 3000;
 const opener = Object.assign(button("Review the import"), { hidden: true });
 
@@ -19,6 +26,15 @@ export function addImportReview(editor) {
   opener.hidden = !editor.page.imports;
   opener.onclick = () => reviewImports(editor);
   editor.form.querySelector("[data-settings]")?.before(opener);
+}
+
+/**
+ * After a file was imported. The review opens by itself only if something was left out.
+ * @param {Editor} editor @param {number} omitted
+ */
+export async function offerReview(editor, omitted) {
+  opener.hidden = false;
+  if (omitted) await reviewImports(editor);
 }
 
 /**
@@ -83,21 +99,22 @@ class ImportReview {
   }
 
   /** One request at a time, because each starts from the text that the last one made. */
-  async update(toggled = "") {
+  async update(id = "", box = this.ticks.get(id)) {
     const { editor } = this;
     const drawn = this.ticks.size ? { drawn: [...this.ticks.keys()].join(" ") } : {};
     try {
       /** @type {Answer} */
-      const { source, ticked, rows } = await editor.ask("imports", { toggled, ...drawn });
+      const answer = await editor.ask("imports", { toggled: id, ...drawn });
+      const { source, toggled, ticked, rows } = answer;
       if (toggled) editor.rewrite(source, 0);
       if (rows) this.draw(rows, ticked, toggled);
       const tick = this.ticks.get(toggled);
       if (tick) tick.checked = ticked[toggled];
       const out = Object.values(ticked).filter((isBack) => !isBack).length;
-      this.summary.textContent = `${out} of ${this.ticks.size} left out`;
+      const count = `${out} of ${this.ticks.size} left out`;
+      this.summary.textContent = this.ticks.size ? count : "Nothing is left out";
     } catch (error) {
-      const tick = this.ticks.get(toggled);
-      if (tick) tick.checked = !tick.checked;
+      if (box) box.checked = !box.checked;
       this.dialog.say(/** @type {Error} */ (error).message);
     }
   }
@@ -105,9 +122,22 @@ class ImportReview {
   /** @param {Row[]} rows @param {Answer["ticked"]} ticked @param {string} focused */
   draw(rows, ticked, focused) {
     this.ticks.clear();
-    const parts = rows.map((row) => (row.id ? this.drawOmission(row, ticked) : drawText(row.html)));
+    const parts = rows.flatMap((row) =>
+      row.id ? this.drawOmission(row, ticked) : [...this.drawTick(row), drawText(row.html)],
+    );
     this.text.replaceChildren(...parts);
     this.ticks.get(focused)?.focus();
+  }
+
+  /** @param {Part} row */
+  drawTick({ part, kind, title }) {
+    if (!part) return [];
+    const box = el("input", { type: "checkbox", checked: true });
+    box.addEventListener("change", () => {
+      this.pending = this.pending.then(() => this.update(part, box));
+    });
+    const name = el("span", { class: "visually-hidden" }, title ? `: ${title}` : "");
+    return [el("label", { class: "import-keep" }, box, `Keep this ${kind}`, name)];
   }
 
   /** @param {Row} row @param {Answer["ticked"]} ticked */

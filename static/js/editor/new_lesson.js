@@ -10,7 +10,7 @@ const form = /** @type {HTMLFormElement} */ (document.getElementById("lesson-upl
 const controls = /** @type {Record<string, HTMLInputElement>} */ (
   /** @type {unknown} */ (form.elements)
 );
-const { file: input, chosen, csrfmiddlewaretoken: csrf } = controls;
+const { file: input, chosen, encoding, csrfmiddlewaretoken: csrf } = controls;
 const [status, problem] = ["status", "problem"].map(
   (id) => /** @type {HTMLElement} */ (form.querySelector(`#upload-${id}`)),
 );
@@ -44,7 +44,7 @@ form.addEventListener("submit", async (event) => {
     }
     const choice = await chooseFiles(file, send, chosen.value);
     if (choice === null) return;
-    chosen.value = choice;
+    [chosen.value, encoding.value] = [choice.chosen, choice.encoding];
     showWork();
     progress.show("Importing");
     form.submit();

@@ -4,7 +4,7 @@ import { button, el } from "../../player/dom.js";
 import { field, openDialog, progressLine } from "./dialog.js";
 import { chooseFiles } from "./file_choice.js";
 import { followLines } from "./findings.js";
-import { reviewImports, screenPaste } from "./import_review.js";
+import { offerReview, reviewImports, screenPaste } from "./import_review.js";
 import { attachmentDialog, fileInput, holdsProse, pictureDialog } from "./media_tools.js";
 import { OWN_TYPE } from "./page/clipboard.js";
 import { writeLink } from "./page/parts.js";
@@ -283,7 +283,7 @@ function documentDialog(editor, file = null) {
   const help =
     "Headings, lists, tables, links, emphasis, footnotes and pictures are kept. " +
     "In Google Docs, choose File, Download, Microsoft Word.";
-  let choice = "";
+  let choice = null;
   const dialog = openDialog({
     title: "Import a document",
     action: "Import",
@@ -292,12 +292,12 @@ function documentDialog(editor, file = null) {
       const [chosen] = input.files;
       const url = editor.page.documentUrl;
       const send = (fields) => editor.upload(url, chosen, fields, signal, onProgress);
-      choice = await chooseFiles(chosen, send, choice);
+      choice = await chooseFiles(chosen, send, choice?.chosen);
       if (choice === null) return false;
-      const answer = await send({ chosen: choice, lesson: editor.page.number });
+      const answer = await send({ ...choice, lesson: editor.page.number });
       const from = editor.insertBlock(answer.text);
       editor.tell(`${chosen.name} is imported.`, listRemarks(editor, answer, from));
-      if (answer.omitted) dialog.element.addEventListener("close", () => reviewImports(editor));
+      dialog.element.addEventListener("close", () => offerReview(editor, answer.omitted));
       return true;
     },
   });

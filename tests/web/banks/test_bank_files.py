@@ -9,6 +9,7 @@ import pytest
 from defusedxml import ElementTree
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import CommandError, call_command
+from django.urls import reverse
 from PIL import Image
 
 from lessons.authoring import checklist
@@ -257,6 +258,25 @@ def test_a_pool_goes_through_canvas_and_into_a_lesson(lesson, lesson_source, as_
     assert "Choose fewer" in ask("compose", chosen=json.dumps(chosen * 200))["text"]
     broken = source.replace("[x] {b}", "[ ] {b}")
     assert "Correct line" in ask("export", source=broken, quiz="check-9-1", format="gift")["text"]
+
+
+def test_the_preview_names_the_questions_that_its_author_has(as_user, instructor, lesson_source):
+    def read(user, **fields):
+        file = SimpleUploadedFile("a.txt", "1. Who is Søren?\nAnswer: a node".encode("cp1252"))
+        fields |= {"file": file, "layout": json.dumps({"encoding": "cp1252"})}
+        return as_user(user).post("/lessons/questions/bank/upload/", fields).json()
+
+    first = read(instructor)
+    assert (first["guess"]["encoding"], first["questions"][0]["existing"]) == ("cp1252", "")
+    sent = {"number": "9.1", "chosen": json.dumps([first["questions"][0]["chosen"]])}
+    quiz = as_user(instructor).post("/lessons/questions/bank/compose/", sent).json()["text"]
+    source = lesson_source(extra=quiz)
+    assert read(instructor, source=source)["questions"][0]["existing"] == "this lesson"
+    as_user(instructor).post(reverse("bank:import"), sent)
+    assert read(instructor)["questions"][0]["existing"] == "your bank"
+    colleague = type(instructor).objects.create_user("adam", is_staff=True)
+    colleague.groups.set(instructor.groups.all())
+    assert read(colleague)["questions"][0]["existing"] == ""
 
 
 def test_the_command_prints_a_line_for_each_question_without_a_database(tmp_path):

@@ -51,6 +51,21 @@ def test_a_key_is_read_as_a_students_answer(form, key, right, wrong):
     assert [mark(entry, typed) for typed in (*right, wrong)] == [*[1] * len(right), 0]
 
 
+@pytest.mark.parametrize(("key", "rounded"), [("1/3", "0.333"), ("0.666666666666667", "0.667")])
+def test_a_fraction_is_rounded_as_with_variants(key, rounded):
+    entry = read_entry(f"1. What share of the keys moves?\nAnswer: {key}\n")
+    assert [mark(entry, typed) for typed in (key, rounded, rounded[:-1])] == [1, 1, 0]
+    assert preview.describe_key(entry) == f"{rounded} ± 0.0005"
+    assert entry.written.prompt.endswith("Round to 3 decimal places.")
+
+
+@pytest.mark.parametrize("form", ["{} or {}", "{} / {}", "{} ({})", "XA, {} (or {})"])
+def test_either_of_two_answers_is_right(form):
+    entry = read_entry(f"1. Which protocol?\nAnswer: {form.format('2PC', 'two-phase commit')}\n")
+    assert [mark(entry, typed) for typed in ("2PC", "two-phase commit", "Raft")] == [1, 1, 0]
+    assert entry.problems[0].startswith("Each of these is accepted")
+
+
 def test_a_short_answer_with_a_unit_becomes_a_number():
     entry = read_entry("::q::How long? {=150 ms =150ms =0.15 s}\n")
     assert len(entry.written.rows) == 1 and mark(entry, "0.15 seconds") == 1

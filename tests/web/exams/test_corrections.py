@@ -319,6 +319,12 @@ def test_tables_are_read_as_they_were_meant_or_refused_with_the_cause(exam, scho
         "username,Result,Comment\ns1,4 of 8,good\ns2,7.50,",
     ):
         assert paste(text) == ["4", "7.5"], text
+    assert paste("username,Total\ns1,3.3333\ns2,7.5") == ["3.33", "7.5"]
+    paste("Elev,Q1,Q2\ns1,1,2\ns2,3,")
+    packed = desk.page.select_one("[name=packed]")["value"]
+    chosen = {"packed": packed, "role": ["username", "", "total"], "refill": ""}
+    desk.show(desk.client.post(sheet, chosen))
+    assert [field.get("value") for field in desk.page.select(".mark-sheet input")] == ["2", None]
     assert paste("s1\tabsent\ns2\t0") == [None, "0"] and "Skipped as absent" in desk.text
     for text, cause in (
         ("s1\t4\ns3\t5", "Line 2: 's3' is not a student"),

@@ -121,6 +121,15 @@ def test_files_as_their_programs_save_them(name, omitted):
     assert document.text.count("Public") >= 3
 
 
+@pytest.mark.parametrize("path", sorted(FOLDER.glob("doubts-*")), ids=lambda path: path.name)
+def test_a_doubt_starts_unticked_and_takes_no_question_with_it(path):
+    """SEC must not reach readers, and PUB must. A marked choice only loses its mark."""
+    document = read(path.read_bytes(), f"a{path.suffix}")
+    assert not re.findall(r"SEC\d+\b(?!-tick)|☑", document.text)
+    left_out = [one.source for one in document.omissions]
+    assert "SEC" in str(left_out) and "PUB" not in str(left_out)
+
+
 @pytest.mark.parametrize(
     "title",
     [
@@ -139,7 +148,7 @@ def test_a_title_that_announces_private_material(title):
     "title",
     [
         *("A solution that scales", "Solution: a quorum", "The solution", "Problem and solution"),
-        *("Questions and answers", "Answering queries", "Solutions that failed", "Key", "Notes"),
+        *("Answer all questions", "Answering queries", "Solutions that failed", "Key", "Notes"),
         *("Solution space", "Solutions to split brain", "Course staff", "Instructor: Ada"),
         *("Conflict resolution", "Answer the following", "Do not share state", "Private keys"),
     ],
@@ -191,6 +200,16 @@ def test_an_ordinary_title(title):
         "A: Public\n\nQ: Public?\nA: PRIVATE\n\nQ: Public?\nA: Public\nB: Public",
         "**Q1.** Public?\n\n**A1.** PRIVATE\n\n**Q2.** Public?\n\n## Model\n\nA1. Public",
         "Q1. Why?\n\n**Answer:** ______\n\nPublic\n\nAnswer: ____ Public\n\nA: ____\n\nPublic",
+        "## The problem\n\nPublic, how do we agree?\n\n## The solution\n\nPublic",
+        "## Quiz\n\nPublic\n\n## The solution\n\nPRIVATE\n\n## A solution that scales\n\nPublic",
+        "Public?\n\n## Reading\n\nPublic\n\n## Hints and partial solutions\n\nPRIVATE",
+        "Public?\n\n**A possible short answer.** PRIVATE\n\nJustify your answer: Public",
+        "Public?\n\n*Outline of a solution*\n\nPRIVATE\n\n## Public",
+        "Public?\n\nSketch of the solution:\n\nPRIVATE\n\n## Is there a better solution?\n\nPublic",
+        "1. Public?\n\n**Solution**\n\nSo:\n\n1. PRIVATE\n\nPRIVATE\n\n3. Public",
+        "Public\n\n> [!tip]- More\n> PRIVATE\n\n??? note\n\n    PRIVATE\n\nPublic",
+        "Public\n\n::: {.callout-tip collapse=true}\nPRIVATE\n:::\n\nPublic",
+        "Public\n\nNote: PRIVATE\n\nPRIVATE\n\n## Public\n\n---\n\n% PRIVATE\n\nPublic",
         "Answer the following: Public\n\n**Answers** are Public. The answer is Public.",
     ],
 )

@@ -1,5 +1,7 @@
 """What an import left out waits for its author, reaches no reader, and goes with publishing."""
 
+import re
+
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
@@ -7,6 +9,7 @@ from django.urls import reverse
 from academy.accounts.models import User
 from lessons.authoring.first_texts import write_source
 from lessons.content.media import names_in
+from lessons.content.text import parse
 from lessons.models import Audience, Draft, Lesson, MediaFile
 from lessons.publishing import revisions
 from tests.slide_pdfs import pdf, slide
@@ -52,6 +55,49 @@ def test_publishing_keeps_what_was_ticked_and_deletes_the_rest(author, client, a
     lesson = Lesson.objects.get()
     assert "private" in lesson.published.source and not lesson.recent_imports
     assert set(MediaFile.objects.values_list("name", flat=True)) == names_in(answer["source"])
+
+
+def untick(client, source, words):
+    rows = review(client, source).json()["rows"]
+    [row] = (row for row in rows if "part" in row and words in row["html"])
+    return review(client, source, toggled=row["part"]).json()
+
+
+def test_any_slide_can_be_unticked_and_publishing_deletes_it(author):
+    upload(author, pdf(slide("Raft"), slide("Paxos"), slide("Zab")))
+    source = untick(author, Draft.objects.get().source, "Paxos")["source"]
+    assert "Paxos" not in source and len(names_in(source)) == 2
+    Draft.objects.update(source=source)
+    press(author, "publish", source)
+    assert set(MediaFile.objects.values_list("name", flat=True)) == names_in(source)
+
+
+def test_an_unticked_section_takes_its_page_and_footnotes_and_comes_back_whole(author):
+    long = "word " * 700
+    middle = f"## Two\n\nWhy?[^a]\n\nAnswer: secret\n\n### Inner\n\n{long}"
+    upload(
+        author, f"# T\n\n## One\n\n{long}\n\n{middle}\n\n## End\n\nZ\n\n[^a]: Foot".encode(), "a.md"
+    )
+    before = Draft.objects.get().source
+    answer = untick(author, before, "Two")
+    assert not re.search("(?i)two|inner|foot|secret", answer["source"])
+    assert not parse(answer["source"]).problems
+    first, secret, last = answer["ticked"]
+    assert answer["toggled"] == first
+    for id in (last, first):
+        answer = review(author, answer["source"], toggled=id).json()
+    assert answer["source"].partition("\n---\n")[2] == before.partition("\n---\n")[2]
+    assert dict(parse(answer["source"]).matter.pages) == dict(parse(before).matter.pages) != {}
+    whole = review(author, answer["source"], toggled=secret).json()["source"]
+    assert "secret\n\n### Inner" in whole
+
+
+def test_the_author_chooses_the_encoding_of_notes(author):
+    data = "# Søren\n\nKjær".encode("cp1252")
+    asked = upload(author, data, "a.md", reverse("document_upload"), step="files").json()
+    assert ["cp1251", "# Sшren – Cyrillic (Windows-1251)"] in asked["guess"]["choices"]
+    upload(author, data, "a.md", encoding="cp1251")
+    assert "Kjжr" in Draft.objects.get().source
 
 
 def test_publish_first_shows_what_its_author_has_not_seen(author):

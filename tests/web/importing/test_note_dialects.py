@@ -64,7 +64,6 @@ REMARKED = [
     ("(a) b\n(b) c", "1. b\n2. c", "letters"),
     ("e\n\n| a | b |\n| c | d |", f"e\n\n{TABLE}| c | d |", "header"),
     ("> [!WARNING]\n> a", "> **Warning**\n>\n> a", "Callouts"),
-    ("> [!tip]- Why\n> - a", "> **Tip: Why**\n>\n> - a", "Folded"),
     (
         '!!! note "Jitter"\n\n    a **b**\n\n\n    c\nd',
         "> **Jitter**\n>\n> a **b**\n>\n> c\n\nd",
@@ -74,7 +73,6 @@ REMARKED = [
     ("::: {.callout-tip}\n## Why\na\n:::\nb", "> **Tip: Why**\n>\n> a\n\nb", "Callouts"),
     ("{: .warning }\na", "> **Warning**\n>\n> a", "Callouts"),
     ("> a\n{: .prompt-tip }", "> **Tip**\n>\n> a", "Callouts"),
-    ("<details>\n<summary>Key</summary>\n\na\n</details>", "> **Key**\n>\n> a", "Folded"),
     (TABLE + "| c | d | e |", TABLE + r"| c | d \| e |", "more cells"),
     ('<img src="bits.png" alt="The bits" width="300">', "(Missing picture: The bits)", "ZIP"),
     ("![bg left:40% w:20](https://example.org/a.png)", "(Missing picture: a.png)", "not fetched"),
@@ -89,8 +87,6 @@ REMARKED = [
     (r"$\def\a{\a\a}\a$", r"`\a`", "could not be read"),
     ("{% include ../../secret.txt %}", "(Missing file: ../../secret.txt)", "included"),
     ("{{< quote >}}\na\n{{< /quote >}}", "a", "between them was kept"),
-    ("a\n\nNote: b\n\n---\n\nc", "a\n\nNote: b\n\n---\n\nc", "speaker note, and it was kept"),
-    ("% a", "% a", "it was kept"),
     (
         '<Tabs>\n  <TabItem value="a" label="Go">\n    b\n\n    ```go\n    c\n    ```\n'
         "  </TabItem>\n</Tabs>",

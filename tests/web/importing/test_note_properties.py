@@ -66,8 +66,9 @@ def test_no_word_is_lost_without_a_remark_and_no_secret_is_shown(seed):
     page = lesson.title + "".join(html for part in lesson.parts for html in html_of(part))
     shown = unescape(re.sub("<[^>]*>", "", page))
     assert not lesson.problems
-    assert not find_words("w", notes) - find_words("w", shown)
-    assert not find_words("l", notes) - find_words("l", f"{shown} {document.report}")
+    folded = [one.source for one in document.omissions] if "<details>" in notes else []
+    assert not find_words("w", notes) - find_words("w", f"{shown} {folded}")
+    assert folded or not find_words("l", notes) - find_words("l", f"{shown} {document.report}")
     assert not find_words("s", repr(document))
     assert find_words("s", notes) == find_words("s", " ".join(o.source for o in document.omissions))
     assert not find_words("s", notes) or "left out" in " ".join(document.remarks)

@@ -249,10 +249,6 @@ def test_no_break_spaces_between_words_stay():
 
 UNREADABLE = {
     "an empty file": (b"\r\n", "empty"),
-    "a stray byte among UTF-8": (
-        (HEAD + "é\n").encode("utf-8-sig") + b"\xe9\n",
-        "this line is not UTF-8.",
-    ),
     "a picture": (b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "not text"),
     "a text with NUL": (HEAD.encode() + b"a\0b", "not text"),
     "a huge file": (b"x" * 5_000_000, "more than"),

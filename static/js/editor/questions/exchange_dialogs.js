@@ -2,6 +2,7 @@
 // Importing and exporting files of questions. Both dialogs first list what happens to each question.
 import { el } from "../../../player/dom.js";
 import { field, openDialog, progressLine } from "../dialog.js";
+import { drawEncoding } from "../encoding_field.js";
 import { select } from "./controls.js";
 import { drawCategories, drawColumns, drawQuestion } from "./import_preview.js";
 import { USES } from "./quiz_dialog.js";
@@ -91,19 +92,26 @@ export function importDialog(editor, setting, accept) {
   const onlyProblems = el("input", { type: "checkbox", class: "bank-filter" });
   const pasted = el("textarea", { rows: 3, spellcheck: "false" });
   const columns = el("div", { class: "bank-report" });
+  const encodings = el("div", { class: "bank-report" });
+  let encoding = "";
   /** @type {ImportItem[]} */
   let items = [];
   let warned = "";
   /** @param {Preview} preview */
-  const draw = ({ format, questions, remarks, table }) => {
+  const draw = ({ format, questions, remarks, table, guess }) => {
+    if (guess && !encodings.firstChild) encodings.append(drawEncoding(guess, readAs));
     const needsHelp = !questions.length || questions.some((question) => !question.chosen);
     if (table && !columns.firstChild) columns.append(drawColumns(table, needsHelp, read));
     if (table && !questions.length)
       return [el("p", { role: "status" }, "Say which columns have the question and its answers.")];
     if (!questions.length) return [];
     items = questions.map(drawQuestion);
+    const known = questions.filter((question) => question.existing);
+    const twice = known.length ? [`You have ${known.length} of them already.`] : [];
+    /** @param {Reported} question */
+    const isLeftOut = (question) => !question.chosen || known.some((one) => one === question);
     return [
-      totals(questions, (question) => !question.chosen, [`Format: ${format}.`, ...remarks]),
+      totals(questions, isLeftOut, [`Format: ${format}.`, ...twice, ...remarks]),
       el("label", {}, onlyProblems, "Show only questions that need your attention"),
       ...drawCategories(items),
     ];
@@ -124,19 +132,25 @@ export function importDialog(editor, setting, accept) {
       return /** @type {(...request: unknown[]) => Promise<Preview>} */ (ask)(
         editor,
         "read",
-        { file: source, layout: layout ?? {} },
+        { file: source, layout: { ...layout, encoding }, source: "value" in editor ? editor.value : "" },
         signal,
         onProgress,
       );
     }, draw);
   };
+  /** Without an encoding, the site guesses again. */
+  const readAs = (chosen = "") => {
+    encoding = chosen;
+    if (!chosen) encodings.replaceChildren();
+    read();
+  };
   file.addEventListener("change", () => {
     if (file.files.length) pasted.value = "";
-    read();
+    readAs();
   });
   pasted.addEventListener("input", () => {
     file.value = "";
-    read();
+    readAs();
   });
   const formats = "Word, Excel, CSV or text, or an export of Moodle, Canvas or Blackboard.";
   const fields = [field("File of questions", file, formats), setting];
@@ -148,6 +162,7 @@ export function importDialog(editor, setting, accept) {
     body: [
       el("div", { class: "question-grid" }, ...fields),
       field("Or paste questions", pasted, hint),
+      encodings,
       columns,
       report,
     ],

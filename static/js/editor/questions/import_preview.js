@@ -15,18 +15,20 @@ import { completeQuestion } from "./picked_keys.js";
  * @returns {ImportItem}
  */
 export function drawQuestion(question) {
-  const { title, prompt, problems, line, key, undecided } = question;
+  const { title, prompt, problems, line, key, undecided, existing } = question;
   const box =
-    question.chosen || undecided ? el("input", { type: "checkbox", checked: true }) : null;
+    question.chosen || undecided ? el("input", { type: "checkbox", checked: !existing }) : null;
   const where = [title, (problems.length || undecided) && `line ${line}`].filter(Boolean);
   const words = el("span", {}, prompt, " ", el("small", {}, where.join(", ")));
   const source = el("small", {}, ` from ${question.key_source}`);
+  const needsAttention = problems.length || undecided || existing;
+  const twice = `It is in ${existing} already, so it is left out unless you tick it.`;
   const element = el(
     "li",
-    { class: !box ? "bank-left-out" : problems.length || undecided ? "bank-changed" : "" },
+    { class: !box ? "bank-left-out" : needsAttention ? "bank-changed" : "" },
     el(box ? "label" : "p", {}, box, words),
     key ? el("p", { class: "bank-key" }, "Key: ", el("b", {}, key), source) : null,
-    ...problems.map((problem) => el("p", { class: "bank-problem" }, problem)),
+    ...(existing ? [twice] : problems).map((problem) => el("p", { class: "bank-problem" }, problem)),
   );
   const item = { question, element, box, chosen: question.chosen };
   /** @param {PickedKey} pick */
@@ -63,7 +65,7 @@ function drawPicker({ reason, choices }, decide) {
  */
 export function drawCategories(items) {
   return [...Map.groupBy(items, (item) => item.question.category)].map(([category, own]) => {
-    const all = el("input", { type: "checkbox", checked: true });
+    const all = el("input", { type: "checkbox", checked: own.some(({ box }) => box?.checked) });
     all.addEventListener("change", () => {
       for (const { box } of own) if (box) box.checked = all.checked;
     });

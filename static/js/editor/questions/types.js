@@ -43,7 +43,8 @@
 
 /**
  * @typedef {{reason: string, choices: string[], chosen: Chosen}} Undecided
- * @typedef {Reported & {line: number, category: string, key: string, key_source: string}} Imported
+ * @typedef {Reported & {line: number, category: string, key: string, key_source: string}} Read
+ * @typedef {Read & {existing: string}} Imported `existing` says where its author has it already.
  * @typedef {{roles: string[], has_headings: boolean, notation: string}} Layout
  */
 
@@ -62,6 +63,7 @@
  * @property {Imported[]} questions
  * @property {string[]} remarks
  * @property {ImportTable | null} table
+ * @property {import("../encoding_field.js").Guess | null} [guess]
  */
 
 /**

@@ -2,7 +2,7 @@
 // Slides in the editor: importing a PDF, and the ways to the overview, which is loaded when needed.
 import { button, el } from "../../../player/dom.js";
 import { field, openDialog } from "../dialog.js";
-import { reviewImports } from "../import_review.js";
+import { offerReview } from "../import_review.js";
 import { attachmentDialog, fileInput } from "../media_tools.js";
 
 /** @import { Editor, Part } from "./types.js" */
@@ -50,7 +50,7 @@ async function arrangeSlides(editor, imported) {
   ]);
   if (!editor.surface?.manuscript) return false;
   const first = imported && insertParts(editor, imported.parts);
-  if (imported?.omitted) await reviewImports(editor);
+  if (imported) await offerReview(editor, imported.omitted);
   await editor.showPage(); // a tick has the page read again
   return Boolean(editor.surface?.manuscript && openOverview(editor, first)) || Boolean(imported);
 }
@@ -99,5 +99,5 @@ async function insertSlides(editor, imported) {
   if (remarks.length) editor.tell(remarks.join(" "));
   if (await arrangeSlides(editor, imported)) return;
   editor.insertBlock(text);
-  if (imported.omitted) reviewImports(editor);
+  offerReview(editor, imported.omitted);
 }
