@@ -74,6 +74,7 @@ def data(workspace: Workspace) -> dict[str, Any]:
         "revision": workspace.revision,
         "read_only": not workspace.can_change,
         "urls": urls,
+        "hides_loads": bool(workspace.design.item and not workspace.task.brief.chapter),
         "zero_dollars": find_zero_dollars(workspace.task.brief) if workspace.is_marked else None,
     }
 

@@ -24,7 +24,8 @@ export class Board {
    * whatIf(id)}. With `page.bare`, the board has no tools, and with `page.coached` no hints. With
    * `page.calm` it lays itself out, and shows its bill against `page.budget_dollars`, and at
    * first the numbers of the scenario `page.trouble`. With `page.unguided`, it points to no move.
-   * `page.zero_dollars` is the bill at which the mark is zero.
+   * `page.zero_dollars` is the bill at which the mark is zero, and `page.hidesLoads` leaves the
+   * judge's peaks off the drawing.
    */
   constructor(editor, page = {}) {
     Object.assign(this, { editor, page, problems: [], run: null, readings: null });
@@ -39,7 +40,7 @@ export class Board {
     this.rehearsal = new Rehearsal(this);
     this.bill = page.calm || page.zero_dollars ? new Budget(this) : new Bill(this);
     this.stage = page.calm ? new Stage(this) : null;
-    this.measurements = page.calm && !page.bare ? new Measurements(this) : null;
+    this.measurements = page.calm && !page.bare && !page.hidesLoads ? new Measurements(this) : null;
     this.harm = el("p", { class: "board-harm" });
     this.problemList = new Problems(this);
     this.outline = new Outline(this);

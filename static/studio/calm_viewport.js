@@ -9,7 +9,7 @@ import { Viewport } from "./viewport.js";
 
 const MARGIN = 24;
 const ZOOM_MAX = 1.3;
-const ZOOM_MIN = 0.42; // a frame that is too low for it scrolls
+const ZOOM_MIN = 0.36; // a frame that is too low for it scrolls
 const FAR_ZOOM = 0.5; // below it, a box shows only its name and its interior
 const AROUND_PX = 170; // of the window's height, for the bars above and below the drawing
 const FRAME_RATIO_MAX = 0.8; // of height to width, because an upright screen also holds the sheet
@@ -48,6 +48,7 @@ export class CalmViewport extends Viewport {
     this.isPlaying = false;
     this.scene.axis = "y";
     this.scene.isCalm = true;
+    this.scene.isEditable = !editor.readOnly;
     // The ruler is as high as the frame, or one pixel if there is none.
     this.grid.className = "board-ruler";
     this.observer.disconnect();

@@ -30,6 +30,7 @@ export class StudioBoard extends HTMLElement {
       budget_dollars: this.data.budget_dollars,
       zero_dollars: this.data.zero_dollars,
       trouble: this.data.trouble,
+      hidesLoads: this.data.hides_loads,
       unguided: Boolean(this.data.first_hint),
       toggleRun: urls.run && this.attempt(() => (this.player ? this.stop() : this.run())),
       whatIf: urls.run && this.attempt(this.whatIf),

@@ -160,11 +160,14 @@ export function listLabelPlaces(points) {
   ];
 }
 
-/** Further places, all along a wire from its target back. @param {Point[]} points */
+/** Further places, all along a wire from behind its arrow. @param {Point[]} points */
 export function listPlacesAlong(points) {
   const length = sum(points.slice(1).map((point, i) => measure(points[i], point)));
   const count = Math.floor(length / PLACE_PITCH);
-  return Array.from({ length: count }, (_, i) => ({ ...along(points, 1 - i / count), side: "on" }));
+  return Array.from({ length: count }, (_, i) => ({
+    ...along(points, 1 - i / count),
+    side: "on",
+  })).slice(2);
 }
 
 /** @param {Point[]} points */

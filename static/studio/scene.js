@@ -63,6 +63,7 @@ export class Scene {
     this.palette = palette;
     this.axis = null; // along which wires leave their boxes, unless the shape of the drawing decides
     this.isCalm = false; // without rates on the wires, and without a lone region
+    this.isEditable = false; // a calm picture shows zones only if the design uses them
     const decoration = { "aria-hidden": "true" };
     this.layers = [new Layer(decoration), new Layer(), new Layer(decoration), new Layer()];
     [this.areas, this.wires, this.labels, this.boxes] = this.layers;
@@ -174,7 +175,8 @@ export class Scene {
     this.ownAreas = this.isCalm && areas.length === 1 ? [] : areas;
     this.placeLabels(rects);
     const isSpread = (box) => !["", "zone a"].includes(zonesOf(this.palette, box));
-    const areTaught = !this.isCalm || this.palette.open?.includes("service.zones");
+    const areTaught =
+      !this.isCalm || (this.palette.open?.includes("service.zones") ?? this.isEditable);
     this.hasZones = areTaught || design.boxes.some(isSpread);
     return this;
   }
@@ -199,13 +201,16 @@ export class Scene {
       const others = this.routes.filter((one) => one !== route && this.isCalm && phrases.length);
       const lines = others.flatMap(({ stretches }) => stretches.map((one) => grown(one, HAIR)));
       const heads = others.map(({ points }) => grown(around(points.slice(-1)), HEAD));
-      const obstacles = [...taken, ...lines, ...heads];
-      const further = others.length ? listPlacesAlong(route.points) : [];
-      const options = [...listLabelPlaces(route.points), ...further].map((label) => {
+      const weigh = (label) => {
         const { x, y, w, h } = layOutLabel(phrases, label.side);
         const rect = { x: label.x + x, y: label.y + y, w, h };
-        return { label, rect, covered: sum(obstacles.map((other) => measureOverlap(rect, other))) };
-      });
+        const measure = (obstacles) => sum(obstacles.map((other) => measureOverlap(rect, other)));
+        const hidden = measure(taken) + measure(heads);
+        return { label, rect, hidden, covered: hidden + measure(lines) };
+      };
+      const options = listLabelPlaces(route.points).map(weigh);
+      if (others.length && options.every(({ hidden }) => hidden))
+        options.push(...listPlacesAlong(route.points).map(weigh));
       const { label, rect } = options.reduce((a, b) => (b.covered < a.covered - HAIR ? b : a));
       route.label = label;
       if (phrases.length) taken.push(rect);

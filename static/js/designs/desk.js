@@ -27,7 +27,7 @@ const { save, reportUnsaved } = saveBeforeLeaving(() =>
 );
 /** @type {Estimate | null} */
 const estimate = byId("estimate") && new Estimate(byId("estimate"), reportUnsaved);
-const isCalm = !desk.classList.contains("workbench");
+const isCalm = desk.classList.contains("framed");
 const [opening, choice = ""] = location.hash.split("=");
 let predicted = decodeURIComponent(choice);
 /** @type {ScenarioResult[]} Of the verdict on the design as it is. */
