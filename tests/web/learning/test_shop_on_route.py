@@ -22,7 +22,7 @@ from lessons.routes.steps import list_steps
 from tests.course import put_course
 from tests.studio_cases import pass_brief
 from tests.web.course.course_text import LESSONS
-from tests.web.learning.small_course import END, next_on
+from tests.web.learning.small_course import END, make_route, next_on
 
 pytestmark = pytest.mark.slow
 
@@ -152,6 +152,12 @@ def test_only_a_new_plan_has_the_chapters(course, alice, taught, as_user):
     editing.start(school, essentials, date.today(), 11)
     assert [step.name for step in load_term(school).steps if step.chapter] == CHAPTERS
     assert select(as_user(alice), "/lessons/8.1/page/stale/", ".shop-moment h2") == ["Your shop"]
+
+
+def test_a_stored_plan_keeps_the_first_chapter_where_it_was(course, alice, taught):
+    names = ("page 8.0/stops", "page 8.0/what", "brief shop-0")
+    editing.start(taught(alice), make_route("essentials", *names), date.today(), 1)
+    assert [step.name for step in Path(alice).steps] == [name.split()[1] for name in names]
 
 
 def test_the_pages_say_what_the_shop_survives_and_what_comes_next(course, client, alice, as_user):
