@@ -131,7 +131,7 @@ def _choose_tests(repairs: Iterable[Repair]) -> Iterator[Repair]:
     for first, *later in by_cause.values():
         yield from (first, *later[-1:])
     for same in by_cause.values():
-        yield from same[1:-1]
+        yield from reversed(same[1:-1])
 
 
 def _is_saved(trials: Trials, design: Design, scenario: Scenario, missed: ScenarioResult) -> bool:

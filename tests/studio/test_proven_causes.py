@@ -8,14 +8,13 @@ from msgspec.structs import replace
 from academy.studio.scenario_rows import summarise_result
 from labs.catalog.studio.design import Change, changed, plain
 from labs.studio import edits
-from labs.studio.advisor import advise
 from labs.studio.dealt import pools
 from labs.studio.judge import REMEDIES_MAX, UNPROVEN, explain_run, judge
 from labs.studio.library import briefs, reference
 from labs.studio.problems import problems
 from labs.studio.repairs import list_repairs
-from labs.studio.scenario_run import play
 from labs.studio.shop import make_start
+from labs.studio.trials import Trials
 from tests.studio import near_misses
 from tests.studio_cases import lacking
 
@@ -28,11 +27,11 @@ def explain_scenario(design, brief, name, turn=0):
     return explain_run(trials, design, scenario, trials.play("", design, scenario, turn))
 
 
-def find_courier(reads):
+def find_instance(reads):
     return next(
         one
         for one in pools.list_practice()
-        if (one.traits.reads, one.traits.partner, one.traits.surge) == (reads, "optional", "none")
+        if one.traits[:5] == (reads, "later", "optional", "home", "none")
     )
 
 
@@ -43,14 +42,18 @@ def edit(design, id, **fields):
 
 
 def test_a_nearly_overloaded_database_is_named_and_not_a_timeout_beside_it():
-    instance = find_courier("fresh")
-    brief = replace(instance.make_brief(), days=())
-    design = edit(instance.make_witness(), "database", size="small")
+    """On this seed the database reaches 94 %, and its queue stays short."""
+    instance = find_instance("fresh")
+    brief, design = instance.make_brief(), edit(instance.make_witness(), "database", size="small")
+    page, *others = brief.requests
+    slow = tuple(one for one in brief.days if one.name == "slow-partner")
+    brief = replace(brief, requests=(replace(page, data_ms=100), *others), days=slow)
     [partner] = [one for one in design.wires if one.target == "partner"]
-    design, known = changed(design, edits.rewired(partner, timeout_ms=150)), {}
-    verdict = judge(design, brief, known=known)
-    assert {one.culprit for one in verdict.days if not one.met} == {"database"}
-    assert "meets every scenario" in advise(design, brief, verdict, known=known).text
+    design = changed(design, edits.rewired(partner, timeout_ms=150))
+    trials = Trials(brief, (33,), None, {})
+    run = trials.play("", design, *slow, 0)
+    assert "Database was nearly overloaded" in explain_run(trials, design, *slow, run).cause
+    assert "the size medium" in [one.suspect.remedy for one in list_repairs(design, brief, run)]
 
 
 def test_without_a_proof_the_judge_says_what_it_measured():
@@ -91,7 +94,7 @@ def test_a_row_names_the_kind_of_request_that_its_percentage_is_about():
 
 
 def test_a_cache_is_to_be_removed_once_reads_must_be_exact():
-    design, exact = find_courier("stale").make_witness(), find_courier("fresh").make_brief()
+    design, exact = find_instance("stale").make_witness(), find_instance("fresh").make_brief()
     [problem] = [one for one in problems(design, exact) if one.box == "cache"]
     assert problem.fix == Change(remove=("cache",)) and "exact" in problem.text
 
@@ -108,7 +111,7 @@ def check_cause(case):
         assert result.cause == f"{UNPROVEN} {run.measured}" and run.measured
         return "unproven"
     named = (one for one in list_repairs(design, trials.brief, run) if one[0].text == result.cause)
-    assert any(play(one.design, trials.brief, scenario, 1, turn).result.met for one in named)
+    assert any(trials.play("", one.design, scenario, turn).result.met for one in named)
     return "changed" if result.culprit == culprit else "elsewhere"
 
 

@@ -57,7 +57,7 @@ def providers(run: Evidence) -> Iterator[Suspect]:
 
 def wires(run: Evidence) -> Iterator[Suspect]:
     for wire in run.wires:
-        if run.counted(wire, "timeouts"):
+        if run.count_harmful_timeouts(wire):
             is_dead = run.has_stopped(run.ends(wire)[1])
             if is_dead:
                 yield from _from_further_up(run, wire)

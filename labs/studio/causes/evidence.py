@@ -74,6 +74,11 @@ class Evidence:
             if server.config.routes[index].wire == wire.id
         )
 
+    def count_harmful_timeouts(self, wire: Wire) -> int:
+        """During an incident, a call to a provider that falls back harms nobody."""
+        falls_back = wire["fallback"] and self.ends(wire)[1].role == "provider"
+        return 0 if falls_back and self.stats.scenario.incidents else self.counted(wire, "timeouts")
+
     def diagnostics(self, component: Component) -> list[Diagnostics]:
         return [server.memory.diagnostics for server in self.servers[component.id]]
 

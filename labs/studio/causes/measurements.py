@@ -29,9 +29,7 @@ def _describe_load(run: Evidence) -> Iterator[str]:
 
 
 def _describe_timeouts(run: Evidence) -> Iterator[str]:
-    """During an incident, a call that falls back harms nobody."""
-    wires = (one for one in run.wires if not (one["fallback"] and run.stats.scenario.incidents))
-    timeouts = Counter({run.name(wire): run.counted(wire, "timeouts") for wire in wires})
+    timeouts = Counter({run.name(wire): run.count_harmful_timeouts(wire) for wire in run.wires})
     for name, count in (+timeouts).most_common(1):
         yield f"{_count(count, 'call')} timed out on {name}."
 
