@@ -5,7 +5,8 @@ import { TabStorage } from "../player/page/tab_storage.js";
 
 /** @typedef {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} Field */
 
-const FIELDS = ":is(input, textarea, select)[name]:not([type=hidden], [type=password], [type=file])";
+const FIELDS =
+  ":is(input, textarea, select)[name]:not([type=hidden], [type=password], [type=file])";
 const RESTORED = "Your entries are restored. They are not submitted yet.";
 
 /** @param {HTMLFormElement} form */

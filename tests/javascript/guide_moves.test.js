@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { termsOf } from "../../static/js/guide/conditions.js";
-import { isAskedFor } from "../../static/js/guide/moves.js";
+import { isAskedFor, missesSubject } from "../../static/js/guide/moves.js";
 import { Progress } from "../../static/js/guide/progress.js";
 import { NO_NEEDS, Staging } from "../../static/player/figure/staging.js";
 
@@ -51,4 +51,21 @@ test("a guide that declares nothing shows every part", () => {
   };
   assert.deepEqual(listShown(false), [true, true, true]);
   assert.deepEqual(listShown(true), [false, false, false]);
+});
+
+test("an action counts only for the subject that the option names", () => {
+  /** @param {object} args @param {object[]} moves */
+  const misses = (args, ...moves) =>
+    missesSubject({ action: "cut", args }, /** @type {any} */ ({ moves }), {
+      lab,
+      state: { nodes },
+    });
+  const follower = { action: "cut", args: { nodes: "follower" } };
+  assert.ok(misses({ nodes: ["n1"] }, follower));
+  assert.ok(!misses({ nodes: ["n2"] }, follower));
+  assert.ok(!misses({ node: ["n1"] }, { action: "cut", args: { node: "leader" } }));
+  assert.ok(misses({ service: "payment" }, { action: "cut", args: { service: "mail" } }));
+  assert.ok(!misses({ nodes: ["n1"] }));
+  assert.ok(!misses({ nodes: ["n1"] }, { action: "cut", args: { nodes: ["leader"] } }));
+  assert.ok(!misses({ a: ["n1"] }, { action: "cut", args: { a: "leader" } }));
 });

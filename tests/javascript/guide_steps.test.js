@@ -55,3 +55,54 @@ test("options leave the texts of a step, and an untouched step keeps its source"
   steps[1].options.hold = true;
   assert.equal(writeGuide(steps, body), body.replace("2. Stop.", "2. Stop. {hold}"));
 });
+
+/**
+ * Plays a step with the control `rule`. Each frame has its values, and what happened just before.
+ * @param {string} see
+ * @param {[Fields, ...string[]][]} frames
+ */
+function isReached(see, ...frames) {
+  const options = ["off", "on"].map((value) => ({ value, action: "set", parameters: { value } }));
+  const controls = [{ name: "rule", options }];
+  const progress = new Progress(termsOf(see, lab, { ...figure, controls }), lab);
+  /** @type {Fields[]} */
+  const marks = [];
+  return frames.some(([{ rule = "on", ...state }, ...names], second) => {
+    const t_us = second * 1e6;
+    for (const name of names) {
+      if (name.startsWith("crash")) marks.push({ action: "crash", t_us });
+      if (name.startsWith("crash(")) progress.beginTry(name);
+      progress.record([name]);
+    }
+    const world = { checks: {}, nodes: { n1: { state } } };
+    return progress.follow(
+      { t_us, state: world, settings: { value: rule }, marks: () => marks },
+      {},
+    );
+  });
+}
+
+test("nothing counts that happened without the set-up", () => {
+  assert.ok(!isReached("rule = on then lost", [{ rule: "off" }, "lost"], [{}]));
+  const see = "rule = on & a = 1 then lost then lost";
+  assert.ok(!isReached(see, [{ a: 0 }, "lost", "lost"], [{ a: 1 }]));
+  assert.ok(!isReached(see, [{ a: 1 }], [{ a: 0 }, "crash"], [{ a: 0 }, "lost", "lost"]));
+  assert.ok(isReached(see, [{ a: 1 }], [{ a: 1 }, "crash"], [{ a: 1 }, "lost", "lost"]));
+});
+
+test("a move can undo the last numbers, but not a stage on the way or one that passes", () => {
+  assert.ok(!isReached("a > 0 then 2s", [{ a: 1 }], [{ a: 0 }, "crash"], [{ a: 0 }]));
+  assert.ok(isReached("a > 0 then 2s", [{ a: 1 }], [{ a: 0 }], [{ a: 0 }]));
+  assert.ok(isReached("a > 0 then drained", [{ a: 1 }], [{ a: 0 }, "crash", "drained"]));
+  assert.ok(isReached("rule = on & a > 0 then a < 1", [{ a: 1 }], [{ a: 0 }, "crash"]));
+});
+
+test("another action on a server begins another try, unless the step wants both", () => {
+  /** @type {[Fields, ...string[]][]} */
+  const frames = [
+    [{}, "crash(n1)", "lost"],
+    [{}, "crash(n2)", "found"],
+  ];
+  assert.ok(!isReached("crash then lost then found", ...frames));
+  assert.ok(isReached("crash then lost then crash then found", ...frames));
+});

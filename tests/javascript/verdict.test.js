@@ -32,5 +32,5 @@ test("a visitor reads the same status as the owner, who has watched the recovery
   const [owner, visitor] = [new Verdict({ checkers }), new Verdict({ checkers })];
   owner.at({ ...moment, t_us: 4e6 }, "Overloaded");
   assert.deepEqual(owner.at(moment), visitor.at(moment));
-  assert.match(visitor.at(moment).text, /^On target now. Seen at 3/);
+  assert.match(String(visitor.at(moment)?.text), /^On target now. Seen at 3/);
 });

@@ -231,6 +231,7 @@ export function survey() {
     receipt: strip.querySelector(".strip-receipt").textContent,
     text: [...listShown(":scope > :not(.figure), .figure > :not(.figure-stage)"), block].map(words).join(" "),
     labels: [...listShown(".figure-stage, .figure-controls, .figure-foot").map(words), ...labelled],
+    words: words(strip.querySelector(".strip-words")),
     is_playing: lab.clock.playing,
     is_reached: lab.classList.contains("goal-reached"),
     missed: [...listShown(".figure-number[data-target-is=missed]"), ...crossed].map(words),

@@ -292,3 +292,48 @@ def test_a_phone_shows_the_snapshot_of_which_the_result_speaks(engine_reader):
     read_result(engine_reader)
     texts = engine_reader.page.locator(".figure-picture text").all_text_contents()
     assert sum(text.startswith("snap") for text in texts) == 4
+
+
+def tap_and_wait(solver, *moves):
+    """Each move is a key of the picture, or a number of seconds."""
+    for move in moves:
+        solver.tap(move) if isinstance(move, str) else solver.wait(move)
+
+
+def name_server(solver, role):
+    return next(id for id, node in solver.nodes.items() if node["state"].get("role") == role)
+
+
+def test_a_goal_counts_only_the_server_that_it_names_and_only_the_latest_try(engine_reader):
+    solver = come_to_step(engine_reader, "raft-pre-vote", 1)
+    for _ in range(2):
+        tap_and_wait(solver, f"cut {name_server(solver, 'leader')}", 5, "repair", 3)
+    assert not solver.is_solved
+    solver.hesitation_s = 0
+    tap_and_wait(solver, f"cut {name_server(solver, 'follower')}", "repair")
+    tap_and_wait(solver, f"cut {name_server(solver, 'leader')}", 5, "repair", 3)
+    assert not solver.is_solved
+    tap_and_wait(solver, f"cut {name_server(solver, 'follower')}", 5, "repair")
+    assert "The leader saw the higher term" in read_result(engine_reader)
+
+
+@pytest.mark.full
+def test_a_goal_counts_only_while_its_conditions_hold(engine_reader):
+    solver = come_to_step(engine_reader, "raft-pre-vote", 3)
+    tap_and_wait(solver, "deafen n5", "repair", 1)
+    assert "cut off" not in engine_reader.page.locator(".guide-remarks").inner_text()
+    for _ in range(2):
+        tap_and_wait(solver, f"cut {name_server(solver, 'follower')}", 5, "repair", 5)
+    assert not solver.is_solved
+    solver.tap(f"deafen {name_server(solver, 'follower')}")
+    assert "The deaf server" in read_result(engine_reader)
+
+
+@pytest.mark.full
+def test_a_detour_keeps_the_question(engine_reader):
+    guide, block = next(case.values for case in GUIDES if case.values[1].name == "raft-split")
+    Wanderer(engine_reader, guide, block, 0).open()
+    engine_reader.click('.target[data-target="node n3"]')
+    engine_reader.pause(1_000_000)
+    engine_reader.call("press", BACK)
+    assert read_phase(engine_reader.page) == "predict"

@@ -1,4 +1,4 @@
-"""No guide is derailed by random moves. wanderer.py says what the reader does.
+"""Random moves neither derail a guide nor make it say something false. See wanderer.py.
 
 WALKS=5 plays each guide with five seeds, and a failure prints the moves that led to it.
 """

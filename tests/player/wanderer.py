@@ -5,6 +5,8 @@ A move that the guide has accepted must not stand in the way of that, so no rest
 The solutions are scripts for the state that the intended path leaves. A goal, which accepts any
 move, may therefore need a restart of its step. And if random moves have solved an earlier step, or
 were kept, the reader may have to restart the whole guide.
+
+Whichever moves have led to a result, it must describe the run: see claims.py.
 """
 
 import re
@@ -16,11 +18,13 @@ from playwright.sync_api import Error as PlaywrightError
 
 from labs.catalog import find
 from tests.lab_page import player
+from tests.player.claims import list_false_claims
 from tests.player.figure_page import figure_in
 from tests.player.guide_steps import READS_US, STEP_US_MAX, make_move, moves_in
 from tests.player.solver import Solver, find_solutions
 
 MOVES_MAX = 5  # in one step
+GOAL_MOVES_MAX = 12  # more, because a false result takes several tries
 PAUSES_US = (0, 300_000, 1_500_000, 5_000_000)
 BACK, KEEP = "Back to the steps", "Keep my changes"
 RESTART_STEP, RESTART_GUIDE = "Restart this step", "Restart the guide"
@@ -85,12 +89,25 @@ class Wanderer:
     # What must hold at every moment
 
     def look(self):
-        seen = self.seen = self.reader.call("survey")
+        before, seen = self.seen, self.reader.call("survey")
+        self.seen = seen
+        if before.get("phase") == "watch" and seen["phase"] in ("result", "early"):
+            self.check_result()
         if found := PLACEHOLDER.search(seen["text"]):
             self.report("placeholder", seen["text"][max(0, found.start() - 50) : found.end()])
         if seen["is_reached"] and seen["missed"]:
             self.report("goal", f"It is reached beside {seen['missed']}.")
         return seen
+
+    def check_result(self):
+        words = self.seen["words"]
+        if "With your changes" in words or self.seen["is_playing"]:
+            return  # the guide itself says that the picture may differ
+        early = re.match(r"You have solved step (\d+)", words)
+        number = int(early[1]) if early else self.seen["done"] + 1
+        step = self.guide.steps[number - 1]
+        if untrue := list_false_claims(self.reader, self.figure, step, number):
+            self.report("result", f"{untrue} is not true beside {words[:80]!r}.")
 
     def check_named_controls(self):
         """While the reader has not touched the step, or has just restarted it."""
@@ -140,7 +157,10 @@ class Wanderer:
             self.reload: 2,
             self.answer_guide: 3,
         }
-        for _ in range(self.random.randint(1, MOVES_MAX)):
+        is_goal = self.guide.steps[done].is_goal
+        if is_goal:
+            whims[self.operate] *= 3
+        for _ in range(self.random.randint(1, GOAL_MOVES_MAX if is_goal else MOVES_MAX)):
             self.random.choices(list(whims), list(whims.values()))[0]()
             self.look()
             self.reader.pause(self.random.choice(PAUSES_US))

@@ -63,13 +63,36 @@ export function expectsMove(term, { control, action, args }) {
   return term.matches?.(`${action}(${args?.node})`);
 }
 
-/** The index of the first of `met` terms whose control the reader has moved away again, or -1. */
-export function findUndone(terms, met, moment) {
+/** Whether a term describes the set-up: it compares a control, or is in one group with such a term. */
+export const isSetUp = (term, terms) =>
+  Boolean(term.holds) && terms.some(({ control, group }) => control && group === term.group);
+
+/**
+ * Whether a comparison of a number is a condition of the result, and not just a stage on the way.
+ * It is if it belongs to the set-up or only time follows, unless the step goes on to change it.
+ */
+function isCondition(term, terms) {
+  if (!term.number || !term.holds) return false;
+  const later = terms.filter(({ group }) => group > term.group);
+  if (later.some(({ number, isReaders }) => isReaders || number === term.number)) return false;
+  return isSetUp(term, terms) || later.every(({ isTime }) => isTime);
+}
+
+/**
+ * The index of the first of `met` terms that the reader has undone, or -1. A number also changes by
+ * itself, so it counts as undone only after a move since `since_us`.
+ */
+export function findUndone(terms, met, moment, since_us) {
+  const isNewMove = ({ action, t_us }) => action && since_us < t_us && t_us <= moment.t_us;
   const findLastUse = ({ control }) =>
     terms.findLast((term) => expectsMove(term, { control, action: control.options[0].action }));
-  return terms
-    .slice(0, met)
-    .findIndex((term) => term.control && term === findLastUse(term) && !term.isMet({ moment }));
+  const mustHold = (term) =>
+    term.control
+      ? term === findLastUse(term)
+      : isCondition(term, terms) && moment.marks().some(isNewMove);
+  const undone = terms.slice(0, met).find((term) => mustHold(term) && !term.isMet({ moment }));
+  // The comparisons of a group hold only together.
+  return terms.findIndex((term) => term.holds && term.group === undone?.group);
 }
 
 function change(figure, name, way, percent) {

@@ -23,7 +23,7 @@ export function checkMove(guide, move) {
     if (early) guide.leaveEarlyResult();
     guide.touch();
   }
-  if (phase === "predict" && revealsAnswer(guide, move)) guide.dropQuestion();
+  if (phase === "predict" && !detour && revealsAnswer(guide, move)) guide.dropQuestion();
   if (detour || guide.lab.real || hasOldRun) return;
   if (move.isPlay && (isReviewing || !guide.holdsRun)) return;
   if (phase === "result" && leadsOn(guide, move)) {

@@ -10,9 +10,11 @@ import { numberAt } from "../../player/figure/numbers.js";
 import { NO_NEEDS } from "../../player/figure/staging.js";
 import { parseParameters } from "../../player/page/lesson_links.js";
 import { TabStorage } from "../../player/page/tab_storage.js";
+import { fieldAt } from "../../player/series.js";
 import { shownBy } from "../../player/state/events.js";
 import { Coach } from "./coach.js";
 import { expectsMove, termsOf } from "./conditions.js";
+import { findNode, missesSubject } from "./moves.js";
 import { Progress } from "./progress.js";
 import { showResult } from "./quotes.js";
 import { FIRST_STATE, transition } from "./state.js";
@@ -20,6 +22,7 @@ import { findWayBack, listRestarts, returnRun, takeCheckpoint } from "./way_back
 
 /** @import { Needs } from "../../player/figure/staging.js" */
 /** @import { Fields } from "../../player/figure/types.js" */
+/** @import { Move } from "./moves.js" */
 /** @import { SavedProgress } from "./progress.js" */
 /** @import { Values } from "./quotes.js" */
 /** @import { DetailOf, GuideEvent, GuideState } from "./state.js" */
@@ -429,11 +432,38 @@ export class Guide {
   acted({ name, args, t_us }) {
     // A link or the workbench has sent it, if no move has announced it.
     const isAwaited = this.progress.terms.some((term) => expectsMove(term, { action: name, args }));
-    if (isAwaited || this.isGoal) this.dropQuestion();
+    if ((isAwaited || this.isGoal) && !this.state.detour) this.dropQuestion();
     this.apply("act", t_us);
     if (this.isGoal && this.state.phase === "watch") this.transport.play();
     this.touch();
-    this.saw([args?.node ? `${name}(${args.node})` : name]);
+    if (!this.viewer.isReviewing) this.count({ action: name, args }, t_us);
+  }
+
+  /** Real servers cannot begin another try. @param {Move} move @param {number} t_us */
+  count(move, t_us) {
+    const node = findNode(move.args);
+    const name = node ? `${move.action}(${node})` : String(move.action);
+    const world = node ? this.recallRole(node, t_us) : this.world;
+    const current = { index: this.state.done, progress: this.progress };
+    for (const { index, progress } of [current, ...this.later]) {
+      const isMiss = !this.lab.real && missesSubject(move, this.needs[index], world);
+      const isGoal = !this.lab.real && "goal" in this.steps[index].dataset;
+      if (isGoal && (node || isMiss)) progress.beginTry(name);
+      if (!isMiss) progress.record([name]);
+    }
+    for (const { progress } of this.otherWays) progress.record([name]);
+  }
+
+  /**
+   * The world in which a node still has the role that an action at this moment may have ended.
+   * @param {string} node
+   * @param {number} t_us
+   */
+  recallRole(node, t_us) {
+    const { lab, state } = this.world;
+    const role = fieldAt(this.runs.session.store, node, lab.topology.role, t_us - 1);
+    const earlier = role && { [node]: { state: { [lab.topology.role]: role } } };
+    return { lab, state: { nodes: { ...state?.nodes, ...earlier } } };
   }
 
   /** @param {string[]} names */

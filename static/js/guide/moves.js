@@ -62,14 +62,38 @@ function fitsNeeds(move, needs, world) {
 }
 
 /**
+ * The one node at which an action is aimed, if there is one. An event has it in a list.
+ * @param {Fields} [args]
+ * @returns {string | undefined}
+ */
+export function findNode({ node, nodes } = {}) {
+  const [first, other] = [node ?? nodes].flat();
+  return other ? undefined : first;
+}
+
+/**
+ * Whether the step's option names the subject of this action, and the move has another.
+ * @param {Move} move
+ * @param {Needs} needs
+ * @param {World} world
+ */
+export function missesSubject({ action, args = {} }, needs, world) {
+  if (needs.moves.some((one) => one.link && one.action === action)) return false;
+  // The engine has replaced each selector by a list of nodes, which no button's argument equals.
+  const plain = Object.entries(args).filter(([, value]) => !Array.isArray(value));
+  const move = { action, args: { ...Object.fromEntries(plain), node: findNode(args) } };
+  return !fitsNeeds(move, needs, world);
+}
+
+/**
  * @param {Move} move
  * @param {Command} command
  * @param {World} world
  */
 export function isCommand({ action, args = {} }, command, world) {
   const agrees = (/** @type {[string, unknown]} */ [name, wanted]) =>
-    name === "node"
-      ? isNode(args.node, String(wanted), world)
+    name === "node" || (name === "nodes" && typeof wanted === "string")
+      ? isNode(String(findNode(args)), String(wanted), world)
       : String(args[name] ?? wanted) === String(wanted);
   return action === command.action && Object.entries(command.args).every(agrees);
 }

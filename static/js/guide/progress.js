@@ -3,7 +3,10 @@
 //
 // The events of a group count one by one, in whatever order they come. Its comparisons describe a
 // state, so they count only once they all hold at the same moment.
-import { claimsOf, findUndone, isAction } from "./conditions.js";
+//
+// A result must describe one try. So nothing counts that happened without the step's set-up, and a
+// reader who undoes a condition, or repeats an action on a server, goes on from that term.
+import { claimsOf, findUndone, isAction, isSetUp } from "./conditions.js";
 
 const SEEN_MAX = 500;
 
@@ -87,32 +90,45 @@ export class Progress {
    */
   follow(moment, before) {
     this.rewind(moment);
-    this.dropEarlyActions(moment);
+    this.dropEarlyEvents(moment);
     this.advance(moment, before);
     return this.waiting.length === 0;
   }
 
   /**
-   * If the reader takes back a setting that the step asked for, the step asks for it again.
+   * If the reader takes back a condition that the step asked for, the step asks for it again.
    * @param {Fields} moment
    */
   rewind(moment) {
-    const undone = findUndone([...this.met, ...this.waiting], this.order.length, moment);
+    const terms = [...this.met, ...this.waiting];
+    const undone = findUndone(terms, this.order.length, moment, this.since_us);
     if (undone < 0) return;
     this.order = this.order.slice(0, undone);
     this.seen = [];
   }
 
   /**
-   * An action that comes before a control is set does not show the control's effect.
+   * An action that has counted, and that the step does not want twice, begins another try.
+   * @param {string} name
+   */
+  beginTry(name) {
+    const { terms, waiting } = this;
+    const first = this.met.findLast((term) => term.matches?.(name));
+    if (!first || !waiting.length || waiting.some((term) => term.matches?.(name))) return;
+    const stays = (/** @type {Fields} */ term) =>
+      term.group < first.group || (term.group === first.group && term.matches && term !== first);
+    this.order = this.order.filter((index) => stays(terms[index]));
+    this.seen = [];
+  }
+
+  /**
+   * What happens before the set-up holds does not show its effect.
    * @param {Fields} moment
    */
-  dropEarlyActions(moment) {
-    const { due, lab } = this;
-    if (due.every((term) => !term.control || term.isMet({ moment }))) return;
-    const counts = (/** @type {string} */ name) =>
-      !isAction(name, lab) || due.some((term) => term.matches?.(name));
-    this.seen = this.seen.filter(counts);
+  dropEarlyEvents(moment) {
+    const { due } = this;
+    if (due.every((term) => !isSetUp(term, due) || term.isMet({ moment }))) return;
+    this.seen = this.seen.filter((name) => due.some((term) => term.matches?.(name)));
   }
 
   /**

@@ -56,7 +56,7 @@ function followStep(guide, moment) {
   if (guide.isMeasured && !(guide.runsAhead && runs.isAtOpening)) measure(guide, moment);
   const { phase, before } = guide.state;
   if (phase === "watch") progress.rewind(moment);
-  progress.dropEarlyActions(moment);
+  progress.dropEarlyEvents(moment);
   if (phase !== "watch" || !guide.viewer.engaged) return;
   progress.advance(moment, before);
   const { way } = (progress.waiting.length && findOtherWay(guide, moment)) || {};
