@@ -126,4 +126,4 @@ def test_a_little_reading_shows_beside_the_hours_that_are_left(course, as_user, 
     read_pages(alice, "8.0", 3)
     minutes = sum(step.minutes for step in Path(alice).list_pages("8.0")[:3])
     [card] = select(as_user(alice), "/", ".path-next")
-    assert f"About {minutes} min done, and " in card.text and "left of" not in card.text
+    assert f"About {minutes} min done, and" in card.text and "left of" not in card.text
