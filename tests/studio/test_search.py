@@ -15,7 +15,7 @@ from labs.studio.ladder import list_chapters, list_open, read_solution
 from labs.studio.scenario_run import play
 from labs.studio.search.faults import KINDS, write_scenario
 from labs.studio.search.growth import LEVEL_MAX, get_size
-from labs.studio.search.landmarks import compute_landmarks, read_landmarks
+from labs.studio.search.landmarks import compute_landmark, read_landmarks
 from labs.studio.search.limits import find_limits
 from labs.studio.search.nights import (
     Finding,
@@ -198,8 +198,14 @@ def test_five_nights_on_one_shop_show_four_kinds():
     assert len({one.kind for one in nights}) >= 4
 
 
+def test_every_chapter_has_a_landmark_within_its_budget():
+    assert all(
+        read_landmarks()[one.slug].cost_dollars <= one.budget_dollars for one in list_chapters()
+    )
+
+
 @pytest.mark.full
 @pytest.mark.parametrize("brief", list_chapters(), ids=lambda brief: brief.slug)
 def test_the_stored_landmarks_are_current(brief):
     """If not, run `python -m labs.studio.search.landmarks`."""
-    assert read_landmarks()[brief.slug] == compute_landmarks(brief)
+    assert read_landmarks()[brief.slug] == compute_landmark(brief)

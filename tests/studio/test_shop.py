@@ -1,7 +1,7 @@
 """The shop's chapters: what each opens, and how a design gets from one into the next."""
 
 import json
-from itertools import combinations
+from itertools import combinations, pairwise
 from pathlib import Path
 
 import pytest
@@ -76,6 +76,34 @@ def test_our_designs_are_tidy_and_use_only_what_is_open(brief):
         assert all(one.name for one in design.boxes)
     assert carry(make_start(brief), brief) == make_start(brief)
     assert problems(make_start(brief), brief) == []
+
+
+def list_choices(design):
+    """The ids of its components, and the settings that it has made."""
+    made = ((one.id, name) for one in (*design.boxes, *design.wires) for name in one.settings)
+    return {one.id for one in design.boxes} | set(made)
+
+
+def test_our_designs_keep_what_earlier_chapters_taught():
+    """Two chapters give something up, and their tasks ask for that."""
+    designs = {one.slug: read_solution(one.slug).design for one in CHAPTERS}
+    lost = {
+        slug: list_choices(before) - list_choices(after)
+        for (_, before), (slug, after) in pairwise(designs.items())
+    }
+    assert {slug: choices for slug, choices in lost.items() if choices} == {
+        "shop-3": {"cache", ("cache", "ttl_s")},
+        "shop-10": {("database", "replicas")},
+    }
+
+
+@pytest.mark.parametrize("brief", CHAPTERS[6:], ids=lambda brief: brief.slug)
+def test_our_later_designs_retry_within_a_budget_and_limit_each_user(brief):
+    solution = read_solution(brief.slug)
+    for design in (solution.design, solution.alternative):
+        [retrying] = [one for one in design.wires if one["attempts"] > 1]
+        assert retrying["budget_percent"]
+        assert all(one["requests"] == 1 for one in design.boxes if one.part == "gateway")
 
 
 def test_the_first_three_chapters_are_gentle_and_the_capstone_starts_without_london():
@@ -204,7 +232,7 @@ def test_the_first_editions_standby_replicates_a_database_of_any_shape():
     text = (Path(__file__).parent / "former_capstone.yaml").read_text(encoding="utf-8")
     carried = carry(read_solution("shop-9").alternative, parse_brief(text))
     [standby] = [one for one in carried.boxes if one.part == "database" and one.region == "london"]
-    assert (standby["shards"], standby["replicas"]) == (2, 1)
+    assert (standby["shards"], standby["replicas"]) == (3, 1)
     assert list_callers(carried, "database") == ["database", "shop", "standby"]
 
 

@@ -7,13 +7,15 @@ import pytest
 from msgspec.structs import replace
 
 from labs.catalog.studio.cluster import configs_of
-from labs.catalog.studio.design import Change, Wire, changed
+from labs.catalog.studio.design import Change, Component, Wire, changed
+from labs.catalog.studio.palette import WIRE, ZONES
 from labs.catalog.studio.prices import quote
 from labs.catalog.studio.stats import ORDINARY_DAY
 from labs.catalog.studio.wiring import Wiring
 from labs.studio import edits
 from labs.studio.advisor import advise
 from labs.studio.judge import SEEDS, explain_run, judge
+from labs.studio.problems import problems
 from labs.studio.scenario_run import play
 from labs.studio.shop import carry, list_chapters, make_start, read_solution
 from labs.studio.trials import Trials
@@ -54,7 +56,8 @@ def edit(design, id, **values):
     [box] = [one for one in design.boxes if one.id == id]
     if not values:
         return changed(design, edits.bypass(design, box))
-    box = replace(box, zones=values.pop("zones", box.zones)).having(**values)
+    fields = {name: values.pop(name) for name in ("region", "zones") if name in values}
+    box = replace(box, **fields).having(**values)
     return changed(design, Change(boxes=(box,)))
 
 
@@ -129,8 +132,13 @@ def continue_alternative(number):
     design = take_our_step(design, brief)
     if number == 1:
         return changed(design, Change(wires=(Wire(id="w", source="shop-2", target="cache"),)))
-    if number == 10:  # two shards would need two witnesses
-        return edit(design, "database", shards=1, size="medium")
+    if number == 4:  # our step has brought a follower and the cache
+        return changed(design, Change(remove=("follower-1", "follower-2")))
+    if number == 5:  # the rush needs a cache
+        wire = Wire(id="shop-cache", source="shop", target="cache")
+        return changed(design, Change(boxes=(Component(id="cache", part="cache"),), wires=(wire,)))
+    if number == 10:  # each shard would need a witness
+        return edit(design, "database", shards=1, size="large")
     return design
 
 
@@ -145,11 +153,9 @@ def sum_rent(design, brief):
     return sum(quote(one, brief)["rent"] for one in design.boxes)
 
 
-@pytest.mark.parametrize(("number", "difference"), [(5, -60), (9, -59), (10, 60)])
+@pytest.mark.parametrize(("number", "difference"), [(5, -60), (10, 60)])
 def test_an_earlier_choice_changes_the_price_of_the_step(number, difference):
-    """Followers instead of a cache are votes already, a witness stays small, and each shard
-    needs a witness of its own.
-    """
+    """Followers instead of a cache are votes already, and each shard needs a witness of its own."""
     brief, previous = CHAPTERS[number], read_solution(CHAPTERS[number - 1].slug)
     ours, other = (carry(one, brief) for one in (previous.design, previous.alternative))
     steps = [
@@ -178,14 +184,14 @@ def test_a_design_above_the_budget_is_told_what_to_trim():
     [trim] = judge(edit(ours, "shop", machines=4), brief, (1,)).trims
     assert trim.startswith("Shop: With 2 of its 4 machines, you save $120 a month")
     assert judge(ours, brief, (1,)).trims == ()
-    assert judge(edit(make_start(brief), "shop", machines=4), brief, (1,)).trims == (trim,)
+    assert trim in judge(edit(make_start(brief), "shop", machines=4), brief, (1,)).trims
 
 
 def test_advice_names_a_follower_too_many_although_the_others_are_needed():
     brief = CHAPTERS[3]
-    design = edit(read_solution(brief.slug).design, "database", replicas=2)
+    design = edit(read_solution(brief.slug).design, "database", replicas=3)
     advice = advise(design, brief, judge(design, brief, (1,), explain=False))
-    assert advice.steps[0].startswith("Database: With 1 of its 2 followers, every scenario still")
+    assert advice.steps[0].startswith("Database: With 2 of its 3 followers, every scenario still")
     assert advice.steps[0].endswith("That saves $60 a month.")
 
 
@@ -231,6 +237,80 @@ def test_more_or_larger_machines_alone_never_pass(number):
             assert judge(design, brief).mark_percent < 100, design
 
 
+def is_passed(design, brief, first):
+    """Plays as few runs as it can, and begins with the scenarios named `first`."""
+    if sum_rent(design, brief) > brief.budget_dollars:
+        return False
+    if any(problem.blocks for problem in problems(design, brief)):
+        return False
+    trials = Trials(brief, SEEDS, None, {})
+    if trials.find_miss(design, first):
+        return False
+    return judge(design, brief, explain=False, known=trials.known).mark_percent == 100
+
+
+def list_values(item, name):
+    if name in ("region", "zones"):
+        return {"region": ["london"], "zones": [ZONES]}[name]
+    settings = WIRE if isinstance(item, Wire) else item.type.settings
+    [setting] = [one for one in settings if one.name == name]
+    if isinstance(setting.default, bool):
+        return [not item[name]]
+    if setting.choices:
+        return [one for one in setting.choices if one != item[name]]
+    return [item[name] + 1, item[name] + 2, setting.max]
+
+
+def list_single_settings(design, brief):
+    """The design with one of the settings changed that the chapter opens."""
+    for owner, name in (setting.split(".") for setting in brief.chapter.settings):
+        items = design.wires if owner == "wire" else [b for b in design.boxes if b.part == owner]
+        for item in items:
+            yield from (edit(design, item.id, **{name: one}) for one in list_values(item, name))
+
+
+def add_new_components(design, brief):
+    """The chapter's new types of component at their defaults, where our design has them."""
+    ours = read_solution(brief.slug).design
+    new = [replace(one, settings={}) for one in ours.boxes if one.part in brief.chapter.parts]
+    boxes = {one.id: one for one in (*design.boxes, *new)}
+    others = tuple(one.id for one in ours.boxes if one.id not in boxes)
+    return changed(ours, Change(boxes=tuple(boxes.values()), remove=others))
+
+
+@pytest.mark.parametrize("number", sample(NUMBERS[3:]))
+def test_the_newest_component_or_setting_alone_never_passes(number):
+    brief, start = CHAPTERS[number], make_start(CHAPTERS[number])
+    designs = list(list_single_settings(start, brief))
+    if brief.chapter.parts:
+        designs.append(add_new_components(start, brief))
+    assert designs
+    first = ["dead-zone"] * (number == 7) + [brief.chapter.trouble]  # a sale takes long to play
+    assert [one for one in designs if is_passed(one, brief, first)] == []
+
+
+FIRST_GUESSES = [  # the right idea, at sizes that the numbers of the task rule out
+    (3, {"database": {"replicas": 1, "synchronous": True}}),
+    (3, {"database": {"replicas": 2, "synchronous": True}}),
+    (5, {"database": {"replicas": 2, "failover": "majority"}, "cache": {}}),
+    (7, {"shop": {"zones": ZONES}, "database": {"zones": ZONES}}),
+    (7, {"shop": {"zones": ZONES, "machines": 3}, "database": {"zones": ZONES}}),
+    (9, {"database": {"size": "medium"}}),
+    (9, {"database": {"size": "large"}}),
+    (9, {"database": {"shards": 2}}),
+]
+
+
+@pytest.mark.parametrize(("number", "changes"), sample(FIRST_GUESSES))
+def test_the_first_guess_does_not_pass(number, changes):
+    brief, design = CHAPTERS[number], make_start(CHAPTERS[number])
+    if brief.chapter.parts:
+        design = add_new_components(design, brief)
+    for id, values in changes.items():
+        design = edit(design, id, **values)
+    assert not is_passed(design, brief, [brief.chapter.trouble])
+
+
 HALF_REMEDIES = [
     (4, "people", {"idempotency_key": "per-attempt"}, "slow-payment", "charged twice"),
     (5, "database", {"replicas": 1}, "partition", "2 of its 2 votes"),
@@ -243,17 +323,23 @@ HALF_REMEDIES = [
     (6, "people", {"idempotency_key": "none"}, "slow-payment", "charged twice"),
     (7, "database", {"zones": ("a", "b")}, "dead-zone", "2 of its 3 votes"),
     (8, "limiter", {"per": "gateway", "requests": 130}, "bots", "refused real users"),
-    (9, "database", {"size": "small"}, "sale", "Database was overloaded"),
+    (9, "database", {"size": "medium"}, "sale", "Database was overloaded"),
     (9, "cdn", {}, "ordinary", "far from Sydney"),
     (10, "database", {"witness": "none"}, "dead-region", "2 of its 2 votes"),
     (10, "l-database", {"zones": ("c",)}, "dead-zone", "the same zone from every region"),
     (10, "l-limiter", {}, "region-bots", "no rate limiter"),
     (3, "database", {"replicas": 0, "shards": 2}, "database-crash", "single point of failure"),
-    (3, "cache", {}, "newsletter", "Database was overloaded"),
-    (6, "balancer-shop", {"timeout_ms": 600, "attempts": 4}, "storm", "had no budget"),
+    (3, "database", {"replicas": 1}, "database-crash", "Database was overloaded"),
+    (
+        6,
+        "balancer-shop",
+        {"timeout_ms": 600, "attempts": 4, "budget_percent": 0},
+        "storm",
+        "had no budget",
+    ),
     (6, "database", {"outbox": False}, "slow-payment", "dual write"),
     (6, "cache", {}, "storm", "Database was overloaded"),
-    (7, "shop", {"most": 3}, "sale", "Shop was overloaded"),
+    (7, "shop", {"most": 6}, "sale", "Shop was overloaded"),
     (8, "limiter", {"requests": 5, "burst": 5}, "bots", "100 requests per second"),
 ]
 

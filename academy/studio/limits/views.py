@@ -57,5 +57,5 @@ def find_pass(workspace: Workspace) -> Judgement | FirstPass | None:
 
 
 def read_our_figures(slug: str) -> scores.Figures:
-    ours = read_landmarks()[slug][0]
+    ours = read_landmarks()[slug]
     return scores.Figures(ours.cost_dollars, ours.times, ours.degraded_times)

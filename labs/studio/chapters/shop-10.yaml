@@ -45,7 +45,7 @@ users:
 requests:
   - {name: page, share: 3, work_ms: 90, data_ms: 100, keys: 10, stale_s: 600,
      must_reach_service: true, answer_bytes: 8000, providers: [reviews]}
-  - {name: order, writes: true, work_ms: 20, data_ms: 110, stored_bytes: 500, providers: [payment],
+  - {name: order, writes: true, work_ms: 20, data_ms: 140, stored_bytes: 500, providers: [payment],
      later_s: 30, later_only: [payment]}
   - {name: photo, work_ms: 5, keys: 10, stale_s: 3600, public: true, answer_bytes: 120000}
 providers:
@@ -53,7 +53,7 @@ providers:
   - {name: payment, work_ms: 100, at_once: 10, charges: true}
 objectives: {p99_ms: 800, availability_percent: 99, no_duplicates: true, no_split_brain: true,
   no_partial_writes: true}
-budget_dollars: 1160
+budget_dollars: 1290
 aims_incidents: true
 days:
   - {name: partition, title: The leader is cut off, hidden: false, seconds: 10, p99_ms: 4000,
@@ -63,7 +63,7 @@ days:
      of: payment, times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6, for_s: 1}, {what: crash,
      of: queue, at_s: 1, for_s: 4}]}
   - {name: sale, title: The sale day, hidden: false, seconds: 16, p99_ms: 2000,
-     availability_percent: 98, incidents: [{what: spike, times: 6, at_s: 1, rise_s: 14}]}
+     availability_percent: 98, incidents: [{what: spike, times: 8, at_s: 1, rise_s: 12}]}
   - {name: dead-zone, title: A zone loses power, hidden: false, seconds: 8, p99_ms: 3000,
      availability_percent: 92, recovery_s: 4, incidents: [{what: dead-zone}]}
   - {name: bots, title: The bots arrive, hidden: false, seconds: 6, p99_ms: 1000,

@@ -1,29 +1,30 @@
 slug: shop-3
 title: Where is my order?
 story: >-
-  An index has made the catalogue's query faster, and business is good. But every order that the
-  shop has ever confirmed is on one machine. On Friday evening, while customers are ordering, the
-  database's disk fails.
+  The parcel service is on strike, so each page now shows its customer where their own order is. An
+  index has made the query faster, but hardly two customers want the same page. Every order that the
+  shop has ever confirmed is on one machine, and on a busy Friday evening its disk fails.
 chapter:
   lesson: "8.3"
   trouble: database-crash
   unguided: true
-  start_percent: 40
+  start_percent: 30
   task: >-
     Take orders again within four seconds after the database's machine stops, and lose no order that
-    the shop has confirmed. The peak is 15 pages and 5 orders a second, and a newsletter brings four
-    times as many. A page that reaches the database takes 60 ms of a core there.
+    the shop has confirmed. That evening brings 45 pages and 15 orders a second. In the database, a
+    page takes 60 ms of a core and an order 20 ms, and a small machine has two cores. A page may now
+    be only a second old, so a cache answers about one in five.
   hints:
     - >-
       Another machine can take over only if it already has the data. Which of the database's
-      settings copies the data, and which only divides it?
+      settings copies the data, and what happens to an order that was confirmed just before the
+      copy?
     - >-
-      A follower receives the leader's writes a little later. What happens to an order that was
-      confirmed in between? Followers can also answer pages, so you may not need both them and a
-      cache.
+      Followers also answer pages. Multiply each rate by its work, and count the machines that must
+      be left after one has stopped. Then ask which component no longer earns its rent.
     - >-
-      Select Database, set Followers to 1, and turn on Synchronous replication. Or remove the Cache,
-      and spend its rent on a second follower.
+      Select Database, set Followers to 2, and turn on Synchronous replication. Remove the Cache to
+      pay for the second follower.
   concepts: [replication-sync]
   settings: [database.replicas, database.synchronous, database.replica_reads, database.shards]
   survives: the loss of its database's machine
@@ -31,7 +32,7 @@ chapter:
 users:
   - {region: washington, peak_per_s: 20}
 requests:
-  - {name: page, share: 3, work_ms: 20, data_ms: 60, keys: 10, stale_s: 600,
+  - {name: page, share: 3, work_ms: 20, data_ms: 60, keys: 10000, stale_s: 1,
      must_reach_service: true, answer_bytes: 8000, providers: [reviews]}
   - {name: order, writes: true, work_ms: 20, data_ms: 20, stored_bytes: 500}
 providers:
@@ -46,6 +47,6 @@ days:
      incidents: [{what: spike, times: 4}]}
   - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8,
      incidents: [{what: slow, of: reviews, times: 50}]}
-  - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 10,
-     p99_ms: 4000, availability_percent: 50, recovery_s: 4, incidents: [{what: crash,
-     of: database}]}
+  - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 12,
+     p99_ms: 4000, availability_percent: 50, recovery_s: 4, incidents: [{what: spike, times: 3,
+     at_s: 1}, {what: crash, of: database}]}

@@ -1,6 +1,7 @@
 slug: shop-4
 title: Pay by card
 story: >-
+  The strike is over, so pages are the same for everybody again, and may be ten minutes old.
   Customers now pay by card, and the shop calls the payment provider while they wait. On the last
   evening of the month, half the country is paying for something. The provider slows to a crawl, and
   your customers stare at a spinner.

@@ -11,19 +11,22 @@ chapter:
   start_percent: 42
   task: >-
     Never have two leaders, and lose no confirmed order, when the database's leader is cut off from
-    its followers. Orders may fail for a moment, but after four seconds the shop must take its 5
-    orders a second again. It must also still survive the crash of any one of the database's
-    machines. Whatever you choose, the shop's traffic will grow, and the database with it.
+    its followers. It happens in a rush of 75 pages and 25 orders a second, which take 60 and 20 ms
+    of a core in the database. Requests may fail for a moment, but after four seconds the shop must
+    work again. It must also still survive the crash of any one of the database's machines. Whatever
+    you choose, the shop's traffic will grow, and the database with it.
   hints:
     - >-
       A follower cannot tell a dead leader from a broken link, and a person who can is too slow.
       What must a machine have before it may lead, so that there can never be two?
     - >-
       A majority of two is both of them, so two machines that need a majority stop as soon as one is
-      missing. The third vote need not hold any data.
+      missing. The third vote need not hold any data. Only the majority's machines go on working, so
+      count their cores.
     - >-
-      Select Database, and set “Failover by” to majority. For the third vote, set Followers to 2, or
-      keep one follower and set Witness to Washington.
+      Select Database, and set “Failover by” to majority. For three votes, it needs either two
+      followers, or one follower and a Witness in Washington. If Shop has no Cache, select it and
+      add one.
   concepts: [split-brain, majority, raft-election]
   settings: [database.failover, database.witness]
   survives: a network partition
@@ -56,4 +59,5 @@ days:
      incidents: [{what: slow, of: payment, times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6,
      for_s: 1}, {what: crash, of: queue, at_s: 1, for_s: 4}]}
   - {name: partition, title: The leader is cut off, hidden: false, seconds: 10, p99_ms: 4000,
-     availability_percent: 50, recovery_s: 4, incidents: [{what: cut-leader}]}
+     availability_percent: 50, recovery_s: 4, incidents: [{what: spike, times: 5, at_s: 1},
+     {what: cut-leader}]}

@@ -23,8 +23,8 @@ chapter:
       The timeout must be longer than a page that waits for slow reviews, and all attempts together
       must outlast a failover. Retries in several layers multiply, and quick ones need a budget.
     - >-
-      Select the wire from Load balancer to Shop. Set Timeout to 1000 ms and Attempts to 3, and
-      leave every other wire at one attempt. If you have removed the Cache, the rush needs it back.
+      Select the wire from Load balancer to Shop. Set Timeout to 1000 ms, Attempts to 3 and “Retry
+      budget” to 50 %, and leave every other wire at one attempt. The rush also needs a Cache.
   concepts: [failure-as-input, timeouts, retries, idempotency]
   settings: [wire.attempts, wire.backoff, wire.budget_percent, wire.breaker_failures]
   survives: a crash that no customer notices

@@ -2,7 +2,7 @@ slug: shop-7
 title: The sale and the power cut
 story: >-
   Pages now recommend teas to each customer, which is much more work. On the monthly sale day the
-  crowd grows by the hour, until it is six times the usual peak. And you have just learned that all
+  crowd grows by the hour, until it is ten times the usual peak. And you have just learned that all
   your machines stand in one data centre, which can lose power.
 not_judged: >-
   A lost zone returns within seconds, so payments can wait in the queue for workers that stand in it.
@@ -13,8 +13,8 @@ chapter:
   predicts: true
   start_percent: 33
   task: >-
-    Get through the sale, which climbs to 90 pages and 30 orders a second. A page now takes 90 ms of
-    a core in the shop, and 100 ms in the database if it gets there. An order takes 20 ms in each,
+    Get through the sale, which climbs to 150 pages and 50 orders a second. A page now takes 90 ms
+    of a core in the shop, and 100 ms in the database if it gets there. An order takes 20 ms in each,
     and a small machine has two cores. The shop must also keep selling when any one zone goes dark,
     and a crash must still go unnoticed.
   hints:
@@ -22,18 +22,18 @@ chapter:
       Multiply each rate by its work to get the cores that the sale needs. Do the same for an
       ordinary evening on which one machine has just stopped.
     - >-
-      The budget does not rent the sale's machines all month, so they must start as the load grows.
-      A power cut needs machines that already run somewhere else, and a database that keeps its
-      majority whichever zone fails.
+      The budget does not rent the sale's machines all month, so they must start as the load grows,
+      and the upper limit must allow enough of them. A power cut needs machines that already run
+      somewhere else, and a database that keeps its majority whichever zone fails.
     - >-
-      Select Shop, set Type to Autoscaled fleet and “Fewest machines” to 3, and tick the Zones a, b
-      and c. Give Database a vote in each zone.
+      Select Shop, and set Type to Autoscaled fleet, “Fewest machines” to 3 and “Most machines” to
+      10. Tick the Zones a, b and c, and give Database a vote in each zone.
   concepts: [cloud, regions-zones]
   parts: [fleet]
   settings: [fleet.machines, fleet.most, fleet.busy_percent, fleet.size, fleet.zones, service.zones,
     workers.zones, cache.zones, database.zones, wire.rule]
   survives: a sale day and the loss of a zone
-  teaser: A sale brings six times the crowd, and a data centre loses power.
+  teaser: A sale brings ten times the crowd, and a data centre loses power.
 users:
   - {region: washington, peak_per_s: 20}
 requests:
@@ -58,6 +58,6 @@ days:
      of: payment, times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6, for_s: 1}, {what: crash,
      of: queue, at_s: 1, for_s: 4}]}
   - {name: sale, title: The sale day, hidden: false, seconds: 16, p99_ms: 2000,
-     availability_percent: 98, incidents: [{what: spike, times: 6, at_s: 1, rise_s: 14}]}
+     availability_percent: 98, incidents: [{what: spike, times: 10, at_s: 1, rise_s: 14}]}
   - {name: dead-zone, title: A zone loses power, hidden: false, seconds: 8, p99_ms: 3000,
      availability_percent: 92, recovery_s: 4, incidents: [{what: dead-zone}]}

@@ -55,7 +55,7 @@ days:
      of: payment, times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6, for_s: 1}, {what: crash,
      of: queue, at_s: 1, for_s: 4}]}
   - {name: sale, title: The sale day, hidden: false, seconds: 16, p99_ms: 2000,
-     availability_percent: 98, incidents: [{what: spike, times: 6, at_s: 1, rise_s: 14}]}
+     availability_percent: 98, incidents: [{what: spike, times: 10, at_s: 1, rise_s: 14}]}
   - {name: dead-zone, title: A zone loses power, hidden: false, seconds: 8, p99_ms: 3000,
      availability_percent: 92, recovery_s: 4, incidents: [{what: dead-zone}]}
   - {name: bots, title: The bots arrive, hidden: false, seconds: 6, p99_ms: 1000,

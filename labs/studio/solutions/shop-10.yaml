@@ -11,9 +11,10 @@ design:
   boxes:
     - {id: people, part: people, name: Customers, x: -480, y: 0,
        settings: {idempotency_key: per-operation}}
-    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3}}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3,
+       most: 10}}
     - {id: database, part: database, name: Database, x: 960, y: 0, zones: [c],
-       settings: {synchronous: true, failover: majority, size: medium, outbox: true,
+       settings: {synchronous: true, failover: majority, size: large, outbox: true,
        witness: toronto}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
     - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
@@ -24,13 +25,15 @@ design:
     - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0, settings: {requests: 1,
        burst: 2}}
     - {id: cdn, part: cdn, name: CDN, x: -240, y: 0, settings: {ttl_s: 3600}}
-    - {id: l-limiter, part: gateway, name: London limiter, x: 0, y: 520, region: london}
+    - {id: l-limiter, part: gateway, name: London limiter, x: 0, y: 520, region: london,
+       settings: {requests: 1, burst: 2}}
     - {id: l-shop, part: service, name: London shop, x: 480, y: 520, region: london}
     - {id: l-database, part: database, name: London database, x: 960, y: 520, region: london,
        zones: [b], settings: {size: medium}}
   wires:
     - {id: shop-database, source: shop, target: database}
-    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3}}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3,
+       budget_percent: 50}}
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: shop-queue, source: shop, target: queue}
@@ -57,9 +60,10 @@ alternative:
   boxes:
     - {id: people, part: people, name: Customers, x: -480, y: 0,
        settings: {idempotency_key: per-operation}}
-    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3}}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3,
+       most: 10}}
     - {id: database, part: database, name: Database, x: 960, y: 0, zones: [c],
-       settings: {synchronous: true, failover: majority, size: medium, outbox: true,
+       settings: {synchronous: true, failover: majority, size: large, outbox: true,
        witness: toronto}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
     - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
@@ -70,13 +74,15 @@ alternative:
     - {id: limiter, part: gateway, name: Rate limiter, x: 0, y: 0, settings: {requests: 1,
        burst: 2}}
     - {id: cdn, part: cdn, name: CDN, x: -240, y: 0, settings: {ttl_s: 3600}}
-    - {id: l-limiter, part: gateway, name: London limiter, x: 0, y: 520, region: london}
+    - {id: l-limiter, part: gateway, name: London limiter, x: 0, y: 520, region: london,
+       settings: {requests: 1, burst: 2}}
     - {id: l-shop, part: service, name: London shop, x: 480, y: 520, region: london}
     - {id: l-database, part: database, name: London database, x: 960, y: 520, region: london,
        zones: [b], settings: {size: medium}}
   wires:
     - {id: shop-database, source: shop, target: database}
-    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3}}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3,
+       budget_percent: 50}}
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: shop-queue, source: shop, target: queue}

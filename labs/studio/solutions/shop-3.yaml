@@ -1,33 +1,13 @@
 reasons: >-
-  A follower keeps a replica of the data, and takes over when the leader's heartbeats stop. With
-  asynchronous replication it would lack the last orders that the leader had confirmed. So the
-  leader confirms an order only when the follower has stored it too. We keep the cache, which leaves
-  the database almost idle.
+  A follower keeps a replica of the data, and takes over when the leader's heartbeats stop. The
+  leader confirms an order only when a follower has stored it too, because the new leader would
+  otherwise lack the last ones. Friday evening needs three cores, so two small machines must be left
+  after the crash. The cache saved only a fifth of that work, so its rent pays for the second
+  follower.
 cost: >-
-  The database costs twice as much, the follower has little to do, and every order waits for a round
-  trip to it.
+  The database costs three times as much, every order waits for a round trip to a follower, and
+  every page runs its query.
 design:
-  boxes:
-    - {id: people, part: people, name: Customers, x: 0, y: 0}
-    - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
-    - {id: database, part: database, name: Database, x: 720, y: 0, settings: {replicas: 1,
-       synchronous: true}}
-    - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
-    - {id: cache, part: cache, name: Cache, x: 720, y: -160, settings: {ttl_s: 600}}
-    - {id: reviews, part: provider, name: Reviews, x: 720, y: 160, settings: {provider: reviews}}
-  wires:
-    - {id: shop-database, source: shop, target: database}
-    - {id: people-balancer, source: people, target: balancer}
-    - {id: balancer-shop, source: balancer, target: shop}
-    - {id: shop-cache, source: shop, target: cache}
-    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
-alternative_reasons: >-
-  Followers can answer the pages, so two of them can replace the cache for about the same bill.
-  Prices are then at most a moment old, and the orders are on three machines.
-alternative_cost: >-
-  Every page runs its query again, so the p99 is higher, and the newsletter takes two thirds of the
-  database's cores. A larger rush will need the cache back.
-alternative:
   boxes:
     - {id: people, part: people, name: Customers, x: 0, y: 0}
     - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
@@ -40,3 +20,27 @@ alternative:
     - {id: people-balancer, source: people, target: balancer}
     - {id: balancer-shop, source: balancer, target: shop}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+alternative_reasons: >-
+  A wire from one database to another makes the second a follower. Drawn like this, the same three
+  machines cost the same, and each can later get a size of its own.
+alternative_cost: >-
+  Every service needs a wire to each of them, and two orders in three reach a follower first, which
+  passes them on to the leader.
+alternative:
+  boxes:
+    - {id: people, part: people, name: Customers, x: 0, y: 0}
+    - {id: shop, part: service, name: Shop, x: 480, y: 0, settings: {machines: 2}}
+    - {id: database, part: database, name: Database, x: 720, y: 0, settings: {synchronous: true}}
+    - {id: follower-1, part: database, name: First follower, x: 960, y: -160}
+    - {id: follower-2, part: database, name: Second follower, x: 960, y: 160}
+    - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
+    - {id: reviews, part: provider, name: Reviews, x: 480, y: 160, settings: {provider: reviews}}
+  wires:
+    - {id: shop-database, source: shop, target: database}
+    - {id: people-balancer, source: people, target: balancer}
+    - {id: balancer-shop, source: balancer, target: shop}
+    - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
+    - {id: database-follower-1, source: database, target: follower-1}
+    - {id: database-follower-2, source: database, target: follower-2}
+    - {id: shop-follower-1, source: shop, target: follower-1}
+    - {id: shop-follower-2, source: shop, target: follower-2}

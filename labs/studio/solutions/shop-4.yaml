@@ -3,7 +3,8 @@ reasons: >-
   relays the job to a queue, so a queue that is down delays the charge and loses nothing. While the
   provider is slow, the backlog grows and no customer waits. Both the relay and the queue deliver at
   least once, so the customer's browser makes one idempotency key for the order, and the provider
-  skips a key that it has seen.
+  skips a key that it has seen. Now that pages can be cached again, we have also traded the second
+  follower for a cache, which carries a larger rush for the same rent.
 cost: >-
   You pay for a queue and a worker, and a customer can now get a confirmation for an order whose
   card is declined later.

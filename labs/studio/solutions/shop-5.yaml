@@ -1,7 +1,8 @@
 reasons: >-
   A leader now needs a majority, both to be elected and to commit a write. Of three machines, the
   one that is cut off can confirm nothing, while the other two elect a leader and go on. Any two
-  majorities overlap, so the new leader has every confirmed order.
+  majorities overlap, so the new leader has every confirmed order. The rush would need five cores of
+  the two machines that go on, so the cache must take the pages off them.
 cost: >-
   You pay for a third full replica, which must grow whenever the database does. If two of the three
   are lost, the database refuses orders although one machine still works.

@@ -1,11 +1,12 @@
 reasons: >-
   The load balancer gives up an attempt after a second and tries again, which covers a dead machine
   of the shop as well as a failover of the database. It is the only layer that retries, because
-  retries in several layers multiply. The idempotency key makes it harmless to repeat an order that
-  had succeeded.
+  retries in several layers multiply. Its retry budget of 50 % is enough when one of two machines
+  fails, and keeps an overloaded shop from getting each request three times. The idempotency key
+  makes it harmless to repeat an order that had succeeded.
 cost: >-
-  It costs no money, but a customer whose machine has stopped waits a whole second, and an
-  overloaded shop can get each request three times.
+  It costs no money, but a customer whose machine has stopped waits a whole second. When many
+  requests fail at once, the budget runs out and customers see errors.
 design:
   boxes:
     - {id: people, part: people, name: Customers, x: 0, y: 0,
@@ -22,7 +23,8 @@ design:
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-balancer, source: people, target: balancer}
-    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3}}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3,
+       budget_percent: 50}}
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: shop-queue, source: shop, target: queue}
@@ -30,11 +32,10 @@ design:
     - {id: workers-payment, source: workers, target: payment}
 alternative_reasons: >-
   The customers' browsers can retry instead, which also covers the load balancer and the way to it.
-  Their attempts are shorter, so a dead machine of the shop delays a customer less, and a retry
-  budget keeps them from feeding a storm.
+  Their attempts are shorter, so a dead machine of the shop delays a customer less.
 alternative_cost: >-
-  When many requests fail at once, the budget runs out and customers see errors. And you cannot
-  change a policy quickly once it is in their browsers.
+  Short attempts give up on slow answers sooner, so only the retry budget keeps them from feeding a
+  storm. And you cannot change a policy quickly once it is in their browsers.
 alternative:
   boxes:
     - {id: people, part: people, name: Customers, x: 0, y: 0,

@@ -9,7 +9,8 @@ design:
   boxes:
     - {id: people, part: people, name: Customers, x: -240, y: 0,
        settings: {idempotency_key: per-operation}}
-    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3}}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3,
+       most: 10}}
     - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b, c],
        settings: {replicas: 2, synchronous: true, failover: majority, outbox: true}}
     - {id: balancer, part: balancer, name: Load balancer, x: 240, y: 0}
@@ -22,7 +23,8 @@ design:
        burst: 2}}
   wires:
     - {id: shop-database, source: shop, target: database}
-    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3}}
+    - {id: balancer-shop, source: balancer, target: shop, settings: {timeout_ms: 1000, attempts: 3,
+       budget_percent: 50}}
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: shop-queue, source: shop, target: queue}
@@ -40,7 +42,8 @@ alternative:
   boxes:
     - {id: people, part: people, name: Customers, x: 0, y: 0,
        settings: {idempotency_key: per-operation}}
-    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3}}
+    - {id: shop, part: fleet, name: Shop, x: 480, y: 0, zones: [a, b, c], settings: {machines: 3,
+       most: 10}}
     - {id: database, part: database, name: Database, x: 720, y: 0, zones: [a, b],
        settings: {replicas: 1, synchronous: true, failover: majority, outbox: true,
        witness: washington}}
@@ -54,7 +57,8 @@ alternative:
   wires:
     - {id: shop-database, source: shop, target: database}
     - {id: people-limiter, source: people, target: limiter}
-    - {id: limiter-shop, source: limiter, target: shop, settings: {timeout_ms: 1000, attempts: 3}}
+    - {id: limiter-shop, source: limiter, target: shop, settings: {timeout_ms: 1000, attempts: 3,
+       budget_percent: 50}}
     - {id: shop-cache, source: shop, target: cache}
     - {id: shop-reviews, source: shop, target: reviews, settings: {timeout_ms: 300, fallback: true}}
     - {id: shop-queue, source: shop, target: queue}

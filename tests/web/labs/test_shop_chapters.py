@@ -152,7 +152,7 @@ def test_the_document_has_requirements_a_rejected_alternative_and_known_risks(he
     page = hers.get(DOCUMENT)
     assert "20 requests per second come from Washington" in page.text
     assert page.context["sections"][0]["alternative"].startswith(solution.reasons)
-    assert "The sale day, at 6 times the peak" in page.context["demands"]
+    assert "The sale day, at 8 times the peak" in page.context["demands"]
     assert page.context["risks"][:4] == [
         "In “The sale”, 6 % of the requests fail.",
         "shop has no headroom in “The sale”, where it reaches 97 %.",

@@ -14,8 +14,6 @@ from labs.engine import testing
 from labs.models import Run
 from labs.studio import library
 from labs.studio.incidents.files import Setting, configure
-from labs.studio.ladder import list_chapters
-from labs.studio.search.landmarks import read_landmarks
 from labs.studio.search.limits import Limits, Margin
 from tests.studio_cases import EARLIER_VERDICT, drawn, judge_all, pass_brief, send
 
@@ -125,11 +123,6 @@ def test_the_former_page_leads_to_the_chapter(client):
 )
 def test_a_pass_is_asked_to_beat_ours(own, challenge):
     assert write_challenge(Figures(*own), Figures(200, 5, 2)) == challenge
-
-
-@pytest.mark.full
-def test_every_chapter_has_landmarks():
-    assert all(len(read_landmarks()[brief.slug]) > 1 for brief in list_chapters())
 
 
 @pytest.mark.full
