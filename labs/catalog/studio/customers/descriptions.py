@@ -34,8 +34,8 @@ def describe_shop(shop: Shop, has_zones: bool) -> Iterator[Row]:
     work = f"A request takes {WORK_MS} ms of a core."
     yield "Shop", "Load balancer", describe_retries(shop), f"{machines}, {each} {size}. {work}"
     if shop.has_cache:
-        cache = f"1 machine{place(shop.cache_zone)}. Holds every page."
-        yield "Cache", "Shop", "pages, first", cache
+        holds = "Holds every page. Without it, pages go to their database."
+        yield "Cache", "Shop", "pages", f"1 machine{place(shop.cache_zone)}. {holds}"
     cores, zones = f"{shop.database_cores} cores", shop.replica_zones
     machines = f"1 machine{place(zones)}, with {cores}."
     if shop.followers:

@@ -17,7 +17,7 @@ FROM_US = FAULT_US + SETTLING_S * 10**6
 UNTIL_US = FROM_US + COUNTED_S * 10**6
 FEW, MANY = 0.05, 0.2  # a share between them is unclear
 FAST, SLOW, FAIL = "are fast", "are slow", "fail"
-LOST, TWICE = "are fast, but some confirmed ones are lost", "are fast, but some are charged twice"
+LOST, TWICE = "are fast, but some confirmed orders are lost", "are fast, but some are charged twice"
 FATES = (FAST, SLOW, FAIL, LOST, TWICE)
 
 
@@ -27,7 +27,7 @@ class Outcome(NamedTuple):
 
     @property
     def text(self) -> str:
-        return f"Pages {self.pages}. Orders {self.orders}."
+        return f"Pages {self.pages}, and orders {self.orders}"
 
 
 def combine_fates(fates: Mapping[str, str], harm: str) -> Outcome:
@@ -77,7 +77,7 @@ def observe(
     fates = {kind: find_fate(tally) for kind, tally in tallies.items()}
     outcome = combine_fates(fates, LOST if harm.lost else TWICE if harm.charged_twice else "")
     counts = (
-        f"{tally[FAIL]} of {tally.total()} {kind}s failed and {tally[SLOW]} were slow"
+        f"{tally[FAIL]} of {tally.total()} {kind}s failed and {tally[SLOW]} took too long"
         for kind, tally in tallies.items()
     )
     return outcome, f"In {COUNTED_S} s of your run, {'; '.join(counts)}."

@@ -34,8 +34,8 @@ CASES_MAX = 6  # that are simulated for one goal
 PREFIX = "dealt-"  # of the brief's slug, before the topic's
 RULES = (
     ("When", f"Speed and failures count from {SETTLING_S} s after the fault on."),
-    ("They fail", "At least a fifth get an error or no answer."),
-    ("They are slow", f"They succeed, but at least a fifth take over {SLOW_MS} ms."),
+    ("Fail", "At least a fifth of that kind of request get an error or no answer."),
+    ("Slow", f"They do not fail, but at least a fifth take over {SLOW_MS} ms."),
     (
         "Calls",
         f"One attempt with a timeout of {TIMEOUT_MS:,} ms, unless the wire says otherwise. A "

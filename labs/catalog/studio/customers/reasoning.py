@@ -177,7 +177,7 @@ class Reasoning:
         needed = sum(self.rates[kind] * work_ms[kind] / 1000 / sharers[kind] for kind in kinds)
         cores = self.shop.database_cores
         machine = f"the leader of {name}" if name == "Database" and self.shop.followers else name
-        step = f"The {name_kinds(kinds)} need {needed:.2g} cores in {machine}, which has {cores}."
+        step = f"The {name_kinds(kinds)} need {needed:.1f} cores in {machine}, which has {cores}."
         if is_beyond(needed / cores, SPARE_LOAD, OVERLOAD):
             if PAGE in kinds and readers > 2:
                 raise Unclear("Only few of the pages may reach the overloaded machine.")
@@ -219,7 +219,7 @@ class Reasoning:
         elif is_late and shop.has_fallback:
             self.note("Then the fallback answers without suggestions.")
         elif is_late:
-            self.note("There is no fallback.", callers)
+            self.note("Then they fail, because they have no fallback.", callers)
 
     def count_threads(self) -> None:
         """By Little's law. The shop's cores always have room."""

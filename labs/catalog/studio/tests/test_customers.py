@@ -102,11 +102,12 @@ def test_the_picture_shows_every_value_that_decides_the_outcome(slug):
     values = {name: {getattr(one.after, name) for one in shown} for name in Shop.__struct_fields__}
     for case in shown:
         has_zones = bool(case.fault.zone)
-        rows = list(describe_shop(case.after, has_zones))
-        for name in values:
-            for other in (replace(case.after, **{name: value}) for value in values[name]):
-                if list(describe_shop(other, has_zones)) == rows:
-                    assert cases.find_outcome(other, case.fault) == case.reasoning.outcome, name
+        rows = list(describe_shop(case.before, has_zones))
+        kept = (name for name in values if getattr(case.before, name) == getattr(case.after, name))
+        for other in ({name: value} for name in kept for value in values[name]):
+            if list(describe_shop(replace(case.before, **other), has_zones)) == rows:
+                outcome = cases.find_outcome(replace(case.after, **other), case.fault)
+                assert outcome == case.reasoning.outcome, other
 
 
 @pytest.mark.parametrize("slug", TOPICS)
