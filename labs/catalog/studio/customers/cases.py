@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from labs.catalog.studio.customers.outcomes import FAST, FATES, Outcome
+from labs.catalog.studio.customers.outcomes import FATES, FINE, Outcome
 from labs.catalog.studio.customers.reasoning import Reasoning
 from labs.catalog.studio.customers.shops import Fault, Shop
 from labs.catalog.studio.customers.topics import TOPICS, Pair, Topic
@@ -24,8 +24,14 @@ from labs.engine.rng import Rng, seed_of
 
 SURVEYED = 600  # shops for each pair, to find its outcomes
 HITS_MIN = 3  # among those. A rarer outcome would take too long to deal
-DRAWS_MAX = 5_000
-UNHARMED = Outcome(FAST, FAST)
+DRAWS_MAX = 10_000
+UNHARMED = Outcome(FINE, FINE)
+
+
+class Plot(NamedTuple):
+    change: str
+    fault: Fault
+    outcome: Outcome
 
 
 class Case(NamedTuple):
@@ -38,10 +44,14 @@ class Case(NamedTuple):
     reasoning: Reasoning
     is_decisive: bool
 
+    @property
+    def plot(self) -> Plot:
+        return Plot(self.change, self.fault, self.reasoning.outcome)
+
 
 class Goal(NamedTuple):
     pair: Pair
-    outcome: Outcome
+    plot: Plot
     is_decisive: bool
 
 
@@ -72,16 +82,16 @@ def list_goals(slug: str) -> list[Goal]:
     goals = []
     for pair in TOPICS[slug].pairs:
         cases = list(draw_cases(TOPICS[slug], pair, Rng(0), SURVEYED))
-        hits = Counter(case.reasoning.outcome for case in cases)
-        decided = Counter(case.reasoning.outcome for case in cases if case.is_decisive)
-        outcomes = (outcome for outcome in hits if hits[outcome] >= HITS_MIN)
-        goals += [Goal(pair, outcome, decided[outcome] >= HITS_MIN) for outcome in outcomes]
+        hits = Counter(case.plot for case in cases)
+        decided = Counter(case.plot for case in cases if case.is_decisive)
+        plots = (plot for plot in hits if hits[plot] >= HITS_MIN)
+        goals += [Goal(pair, plot, decided[plot] >= HITS_MIN) for plot in plots]
     return goals
 
 
 def list_outcomes(slug: str) -> list[Outcome]:
     """All cases of a topic offer the same answers, so that the choice is no hint."""
-    outcomes = {goal.outcome for goal in list_goals(slug)}
+    outcomes = {goal.plot.outcome for goal in list_goals(slug)}
     return sorted(outcomes, key=lambda outcome: [FATES.index(fate) for fate in outcome])
 
 
@@ -90,5 +100,5 @@ def propose_cases(slug: str, seed: int, count: int) -> Iterator[Case]:
     rng = Rng(seed_of("customers", slug, seed))
     goal = pick(rng, list_goals(slug))
     cases = draw_cases(TOPICS[slug], goal.pair, rng, DRAWS_MAX)
-    reaching = (case for case in cases if case.reasoning.outcome == goal.outcome)
+    reaching = (case for case in cases if case.plot == goal.plot)
     return islice((case for case in reaching if case.is_decisive >= goal.is_decisive), count)

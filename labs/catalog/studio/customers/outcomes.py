@@ -16,9 +16,9 @@ SETTLING_S, COUNTED_S = 4, 5
 FROM_US = FAULT_US + SETTLING_S * 10**6
 UNTIL_US = FROM_US + COUNTED_S * 10**6
 FEW, MANY = 0.05, 0.2  # a share between them is unclear
-FAST, SLOW, FAIL = "are fast", "are slow", "fail"
-LOST, TWICE = "are fast, but some confirmed orders are lost", "are fast, but some are charged twice"
-FATES = (FAST, SLOW, FAIL, LOST, TWICE)
+FINE, SLOW, FAIL = "are fine", "are slow", "fail"
+LOST, TWICE = "are sometimes confirmed but lost", "are sometimes charged twice"
+FATES = (FINE, SLOW, FAIL, LOST, TWICE)
 
 
 class Outcome(NamedTuple):
@@ -32,7 +32,7 @@ class Outcome(NamedTuple):
 
 def combine_fates(fates: Mapping[str, str], harm: str) -> Outcome:
     """Raises Unclear if two answers would both be true."""
-    if harm and fates[ORDER] != FAST:
+    if harm and fates[ORDER] != FINE:
         raise Unclear("The orders suffer in two ways.")
     return Outcome(fates[PAGE], harm or fates[ORDER])
 
@@ -47,7 +47,7 @@ class TallyingSimulation(Simulation):
         invoked = self.operations[operation]
         if FROM_US <= invoked.t_us < UNTIL_US:
             is_slow = self.now_us - invoked.t_us > 1000 * SLOW_MS
-            self.tallies[invoked.f][FAIL if outcome != "ok" else SLOW if is_slow else FAST] += 1
+            self.tallies[invoked.f][FAIL if outcome != "ok" else SLOW if is_slow else FINE] += 1
         super().complete(operation, outcome, value)
 
 
@@ -77,7 +77,7 @@ def observe(
     fates = {kind: find_fate(tally) for kind, tally in tallies.items()}
     outcome = combine_fates(fates, LOST if harm.lost else TWICE if harm.charged_twice else "")
     counts = (
-        f"{tally[FAIL]} of {tally.total()} {kind}s failed and {tally[SLOW]} took too long"
+        f"{tally[FAIL]} of {tally.total()} {kind}s failed and {tally[SLOW]} took over {SLOW_MS} ms"
         for kind, tally in tallies.items()
     )
     return outcome, f"In {COUNTED_S} s of your run, {'; '.join(counts)}."
@@ -89,4 +89,4 @@ def find_fate(tally: Counter[str]) -> str:
             return fate
         if tally[fate] > FEW * tally.total():
             raise Unclear(f"{tally[fate]} of {tally.total()} requests {fate}.")
-    return FAST
+    return FINE

@@ -6,7 +6,7 @@ out those that would need more than a rough calculation, and supplies the explan
 
 from labs.catalog.studio.customers.outcomes import (
     FAIL,
-    FAST,
+    FINE,
     LOST,
     SLOW,
     TWICE,
@@ -83,7 +83,7 @@ class Reasoning:
             return FAIL
         if self.took_ms[kind] > TIMEOUT_MS - FAST_MS:
             raise Unclear("The customer's own timeout is too close.")
-        return SLOW if is_beyond(self.took_ms[kind], FAST_MS, LATE_MS) else FAST
+        return SLOW if is_beyond(self.took_ms[kind], FAST_MS, LATE_MS) else FINE
 
     def reach_shop(self) -> None:
         fault = self.fault.name

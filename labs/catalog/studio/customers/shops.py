@@ -213,12 +213,12 @@ def build_design(shop: Shop) -> Design:
         add("second", "database", "Second database", (3, 1), shop.second_zone, **capacity)
         join("shop", "second", carries=kind)
     if is_queued := shop.payment == "queued":
-        add("queue", "queue", "Queue", (3, 2), "")
-        add("workers", "workers", "Workers", (4, 2), "")
+        add("queue", "queue", "Queue", (3, 1), "")
+        add("workers", "workers", "Workers", (4, 1), "")
         join("shop", "queue")
         join("queue", "workers")
     if name := shop.provider:
-        add("provider", "provider", name, (5 if is_queued else 3, 2), "", provider=name.lower())
+        add("provider", "provider", name, (5 if is_queued else 3, 1), "", provider=name.lower())
         call = {"timeout_ms": shop.provider_timeout_ms, "fallback": shop.has_fallback}
         join("workers" if is_queued else "shop", "provider", **call)
     return Design(boxes=tuple(boxes), wires=tuple(wires))

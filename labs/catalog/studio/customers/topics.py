@@ -38,8 +38,9 @@ class Topic(NamedTuple):
 EITHER, OFF = (False, True), {True: False}
 USERS = (KINDS, KINDS, (PAGE,), (ORDER,))
 ZONES = ("a", "b", "c")
-ONE_ZONE = {"abc": "a", "bca": "b", "cab": "c", "ab": "a", "bc": "b", "ca": "c"}
-TWO_ZONES = {"abc": "ab", "bca": "bc", "cab": "ca"}
+SPREADS = ("abc", "bca", "cab", "ab", "bc", "ca")
+ONE_ZONE = {"abc": "a", "bca": "b", "ab": "a", "ac": "a", "ba": "b", "bc": "b"}
+TWO_ZONES = {"abc": "ab", "acb": "ac", "bac": "ba", "bca": "bc"}
 BY_MAJORITY: Choices = {"failover": (MAJORITY,)}
 QUEUED: Choices = {"payment": ("queued",)}
 
@@ -66,7 +67,7 @@ NO_QUEUE = Change(
 NO_KEY = Change("has_key", OFF, "Orders no longer carry an idempotency key.")
 NO_OUTBOX = Change("has_outbox", OFF, "The outbox is turned off.", QUEUED)
 SHORT_TIMEOUT = Change(
-    "provider_timeout_ms", {2_500: 400, 2_000: 300}, "The timeout for Payment becomes {:,} ms."
+    "provider_timeout_ms", {2_500: 400}, "The timeout for Payment becomes {:,} ms."
 )
 BY_TIMEOUT = Change("failover", {MAJORITY: TIMEOUT}, "Database fails over by timeout.")
 BY_OPERATOR = Change("failover", {MAJORITY: OPERATOR}, "Database fails over only by operator.")
@@ -99,7 +100,7 @@ SLOW_PROVIDER = (Fault("slow provider", 10), Fault("slow provider", 20))
 SLOW_PAYMENT = (Fault("slow provider", 20), Fault("slow provider", 50))
 DEAD_LEADER, PARTITION = (Fault("dead leader"),), (Fault("partition"),)
 DEAD_MACHINE = (Fault("dead machine"),)
-DEAD_ZONE = tuple(Fault("dead zone", zone=zone) for zone in ZONES)
+DEAD_ZONE = (Fault("dead zone", zone="a"), Fault("dead zone", zone="b"))
 
 DATA: Choices = {
     "pages_per_s": (8, 10, 12),
@@ -179,13 +180,13 @@ TOPICS = {
             "payment": ("queued", "direct"),
             "has_key": EITHER,
             "has_outbox": EITHER,
-            "provider_ms": (5, 10, 40, 50, 100, 150),
+            "provider_ms": (3, 5, 20, 40, 50, 100, 150),
             "provider_timeout_ms": (400, 2_500),
         },
         (
             Pair(NO_QUEUE, SLOW_PAYMENT),
             Pair(NO_KEY, SLOW_PAYMENT),
-            Pair(SHORT_TIMEOUT, SLOW_PROVIDER),
+            Pair(SHORT_TIMEOUT, SLOW_PAYMENT[:1]),
             Pair(NO_OUTBOX, (Fault("dead queue"),)),
         ),
     ),
@@ -227,10 +228,10 @@ TOPICS = {
         | BY_MAJORITY
         | {
             "machines": (3, 4),
-            "zones": tuple(ONE_ZONE),
+            "zones": SPREADS,
             "cache_zone": ZONES,
             "second_zone": ZONES,
-            "database_zones": tuple(ONE_ZONE),
+            "database_zones": SPREADS,
             "followers": (2,),
         },
         tuple(

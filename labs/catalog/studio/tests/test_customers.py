@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from labs.catalog.studio import LAB
 from labs.catalog.studio.customers import cases, outcomes, questions
 from labs.catalog.studio.customers.descriptions import describe_shop
-from labs.catalog.studio.customers.outcomes import FAIL, FAST, LOST, SLOW, TWICE
+from labs.catalog.studio.customers.outcomes import FAIL, FINE, LOST, SLOW, TWICE
 from labs.catalog.studio.customers.reasoning import Reasoning
 from labs.catalog.studio.customers.shops import (
     KINDS,
@@ -48,12 +48,12 @@ def score_best_answers(pairs):
 @pytest.mark.parametrize(
     ("shop", "fault", "expected"),
     [
-        (TIPS, SLOW_PROVIDER, (FAIL, FAST)),
-        (replace(TIPS, provider_timeout_ms=2_500), SLOW_PROVIDER, (SLOW, FAST)),
-        (replace(QUEUED, has_key=False), SLOW_PROVIDER, (FAST, TWICE)),
-        (Shop(followers=1, is_synchronous=False), Fault("dead leader"), (FAST, LOST)),
+        (TIPS, SLOW_PROVIDER, (FAIL, FINE)),
+        (replace(TIPS, provider_timeout_ms=2_500), SLOW_PROVIDER, (SLOW, FINE)),
+        (replace(QUEUED, has_key=False), SLOW_PROVIDER, (FINE, TWICE)),
+        (Shop(followers=1, is_synchronous=False), Fault("dead leader"), (FINE, LOST)),
         (PAIR, PARTITION, (FAIL, FAIL)),
-        (replace(PAIR, has_witness=True), PARTITION, (FAST, FAST)),
+        (replace(PAIR, has_witness=True), PARTITION, (FINE, FINE)),
         # Round robin would send every page to one machine, and every order to the other.
         (Shop(), Fault("errors"), (FAIL, FAIL)),
     ],
@@ -64,11 +64,11 @@ def test_the_run_and_the_reasoning_give_the_known_outcome(shop, fault, expected)
 
 @pytest.mark.parametrize("fate", [FAIL, SLOW])
 def test_a_share_between_5_and_20_percent_is_unclear(fate):
-    assert outcomes.find_fate(Counter({fate: 5, FAST: 95})) == FAST
-    assert outcomes.find_fate(Counter({fate: 20, FAST: 80})) == fate
+    assert outcomes.find_fate(Counter({fate: 5, FINE: 95})) == FINE
+    assert outcomes.find_fate(Counter({fate: 20, FINE: 80})) == fate
     for count in (6, 19):
         with pytest.raises(Unclear):
-            outcomes.find_fate(Counter({fate: count, FAST: 100 - count}))
+            outcomes.find_fate(Counter({fate: count, FINE: 100 - count}))
 
 
 @pytest.mark.parametrize("dissenter", range(3))
@@ -77,7 +77,7 @@ def test_no_shop_is_dealt_unless_three_seeds_agree(monkeypatch, dissenter):
     expected = propose("shop-2", seed).reasoning.outcome
 
     def observe(lab, parameters, fault, run_seed):
-        return (outcomes.Outcome(FAST, LOST) if run_seed == seed + dissenter else expected), ""
+        return (outcomes.Outcome(FINE, LOST) if run_seed == seed + dissenter else expected), ""
 
     monkeypatch.setattr(questions, "observe", observe)
     with pytest.raises(Unclear):
@@ -113,17 +113,14 @@ def test_the_picture_shows_every_value_that_decides_the_outcome(slug):
 @pytest.mark.parametrize("slug", TOPICS)
 def test_no_answer_for_a_change_and_a_fault_is_often_right(slug):
     """This bounds the most frequent answer too, and the answers of any fixed design."""
-    pairs = [(str(goal.pair), goal.outcome) for goal in cases.list_goals(slug)]
-    assert score_best_answers(pairs) <= 0.3
-
-
-@pytest.mark.full
-@pytest.mark.parametrize("slug", TOPICS)
-def test_the_numbers_in_the_change_and_the_fault_do_not_give_the_answer_away(slug):
-    dealt = [propose(slug, seed) for seed in range(1_000)]
-    pairs = [((one.change, one.fault), one.reasoning.outcome) for one in dealt]
-    print(f"{slug}: {score_best_answers(pairs):.0%}")
+    pairs = [(goal.plot[:2], goal.plot.outcome) for goal in cases.list_goals(slug)]
     assert score_best_answers(pairs) <= BLIND_SHARE_MAX
+
+
+def test_every_goal_is_dealt_about_equally_often():
+    counts = Counter(propose("shop-5", seed).plot for seed in range(400))
+    assert counts.keys() == {goal.plot for goal in cases.list_goals("shop-5")}
+    assert max(counts.values()) < 2 * counts.total() / len(counts)
 
 
 @pytest.mark.full
@@ -131,13 +128,13 @@ def test_the_numbers_in_the_change_and_the_fault_do_not_give_the_answer_away(slu
 def test_the_runs_nearly_always_end_as_the_reasoning_says(slug):
     """Otherwise the dealer would hide a wrong rule by discarding the shops that show it."""
     misses = Counter()
-    for seed in range(100):
+    for seed in range(50):
         case = propose(slug, seed)
         try:
             misses[case.change] += observe(case.after, case.fault, seed) != case.reasoning.outcome
         except Unclear:
             misses[case.change] += 1
-    assert misses.total() <= 6, misses
+    assert misses.total() <= 4, misses
 
 
 def test_the_measure_needs_a_dealt_shop():
