@@ -26,7 +26,7 @@ NAMED_MAX = 12  # columns in a message
 
 def label_roles(columns: Sequence[Column]) -> dict[str, str]:
     marks = {str(column.pk): f"marks for {column}" for column in columns}
-    return marks | {maxima.ROLE: "maximum of the marks"} | roster_headings.IDENTIFYING
+    return marks | {maxima.ROLE: "maximum points"} | roster_headings.IDENTIFYING
 
 
 def guess_roles(columns: Sequence[Column], heads: Sequence[str]) -> list[str]:

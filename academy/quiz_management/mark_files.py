@@ -32,7 +32,7 @@ BEFORE_MARK = re.compile(
     rf"[, ] ?(?=\d|(?:{'|'.join(ABSENT)}|ex|excused|exempt|-)?$)", re.IGNORECASE
 )
 EXAMPLE = "username,Total"
-ROLES = {"total": "total", maxima.ROLE: "maximum of the total", "version": "version"}
+ROLES = {"total": "total", maxima.ROLE: "maximum points", "version": "version"}
 
 
 @dataclass(slots=True, kw_only=True)

@@ -64,7 +64,7 @@ def test_a_pasted_solution_starts_unticked_and_one_tick_brings_it_back(new_lesso
     confirm(review, "Done")
     assert text_of(page) == screened
     if kind == "Markdown":
-        press(page, "Review the import")
+        page.get_by_role("button", name="Review the import").click()
         review.get_by_label("Keep this section: Votes").click()
         expect(review.get_by_label("Show to students").first).to_be_focused(timeout=WAIT_MS)
         assert QUESTION not in text_of(page) and "## Reads" in text_of(page)
