@@ -11,7 +11,6 @@ from pathlib import Path
 import pytest
 from django.utils import timezone
 from PIL import Image, ImageOps
-from playwright.sync_api import expect
 
 from academy.accounts.models import User
 from academy.classes import members
@@ -61,10 +60,11 @@ def test_photograph_the_shop(live_site, page):
     page.set_viewport_size({"width": 1366, "height": 768})
     page.goto(f"{live_site}/studio/briefs/shop-6/")
     button(page, "See what happens").click()
-    button(page, "Why did it fail?").click(timeout=120_000)
+    page.get_by_role("heading", name="misses an objective").wait_for(timeout=240_000)
+    button(page, "Why did it fail?").click()
     button(page, "Watch the failed run of “A machine stops”").click()
-    expect(page.locator(".customer.failed").first).to_be_visible(timeout=120_000)
     page.mouse.move(0, 0)
+    page.locator(".board-scene:has(.machine.down) .customer.failed").first.wait_for(timeout=120_000)
     save(page.get_by_role("main").screenshot(), DOCS / "images" / "shop.webp")
 
 
