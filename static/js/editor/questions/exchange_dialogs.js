@@ -132,7 +132,11 @@ export function importDialog(editor, setting, accept) {
       return /** @type {(...request: unknown[]) => Promise<Preview>} */ (ask)(
         editor,
         "read",
-        { file: source, layout: { ...layout, encoding }, source: "value" in editor ? editor.value : "" },
+        {
+          file: source,
+          layout: { ...layout, encoding },
+          source: "value" in editor ? editor.value : "",
+        },
         signal,
         onProgress,
       );

@@ -28,7 +28,9 @@ export function drawQuestion(question) {
     { class: !box ? "bank-left-out" : needsAttention ? "bank-changed" : "" },
     el(box ? "label" : "p", {}, box, words),
     key ? el("p", { class: "bank-key" }, "Key: ", el("b", {}, key), source) : null,
-    ...(existing ? [twice] : problems).map((problem) => el("p", { class: "bank-problem" }, problem)),
+    ...(existing ? [twice] : problems).map((problem) =>
+      el("p", { class: "bank-problem" }, problem),
+    ),
   );
   const item = { question, element, box, chosen: question.chosen };
   /** @param {PickedKey} pick */
