@@ -105,7 +105,8 @@ class Reasoning:
                     self.note(f"It retries {kind}s on the other machine after {timeout_ms:,} ms.")
 
     def reach_data(self) -> None:
-        shop, fault, uncached = self.shop, self.fault, KINDS
+        shop, fault = self.shop, self.fault
+        uncached: Kinds = KINDS
         if shop.has_cache and (fault.name == "dead cache" or fault.zone == shop.cache_zone):
             self.note("With Cache gone, every page needs its database.")
         elif shop.has_cache:

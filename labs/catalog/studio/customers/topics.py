@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from labs.catalog.studio.customers.shops import KINDS, ORDER, PAGE, Fault
 from labs.catalog.studio.palette import MAJORITY, OPERATOR, TIMEOUT
 
-type Choices = Mapping[str, tuple[Any, ...]]  # for fields of `Shop`
+type Choices = dict[str, tuple[Any, ...]]  # for fields of `Shop`
 
 
 class Change(NamedTuple):
