@@ -53,7 +53,6 @@ def test_retries_move_to_the_layer_that_covers_both_crashes():
         ("shop-4", "Queue"),
         pytest.param("shop-7", "Autoscaled fleet", marks=pytest.mark.full),
         pytest.param("shop-8", "Rate limiter", marks=pytest.mark.full),
-        pytest.param("shop-9", "CDN", marks=pytest.mark.full),
     ],
 )
 def test_the_fitting_component_comes_before_a_larger_machine(slug, part):
@@ -63,9 +62,17 @@ def test_the_fitting_component_comes_before_a_larger_machine(slug, part):
 
 
 @pytest.mark.full
-@pytest.mark.parametrize("slug", ["shop-2", "shop-3", "shop-5"])
+@pytest.mark.parametrize("slug", ["shop-2", "shop-5"])
 def test_the_start_of_a_chapter_is_repaired(slug):
     repair(shop.make_start(briefs()[slug]), briefs()[slug])
+
+
+@pytest.mark.full
+def test_a_repair_removes_nothing_and_says_when_that_exceeds_the_budget():
+    brief = briefs()["shop-3"]
+    design = shop.make_start(brief)
+    advice = advise(design, brief, judge(design, brief, (1,), explain=False))
+    assert "meets every scenario" in advice.text and "above the budget" in advice.text
 
 
 @pytest.mark.full

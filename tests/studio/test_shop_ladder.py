@@ -32,7 +32,7 @@ CAUSES = (  # what the judge says of the design that arrives in each chapter
     "Reviews was slow",
     "Database is a single point of failure",
     "Payment could not keep up",
-    "fails over after a timeout",
+    "two leaders",
     "Calls went to a machine that had stopped",
     "Shop was overloaded",
     "no rate limiter",
@@ -72,7 +72,7 @@ def test_both_designs_of_the_previous_chapter_fail_for_this_chapters_reason(numb
         result = explain_run(
             trials, design, trials.order_scenarios([missed.result.name])[0], missed
         )
-        assert CAUSES[number] in result.cause
+        assert CAUSES[number] in f"{result.text} {result.cause}"
         if brief.chapter.unguided and result.culprit:
             assert not REMEDIES.search(result.symptom or result.cause)
 

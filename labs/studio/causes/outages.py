@@ -82,6 +82,9 @@ def single_points(run: Evidence) -> Iterator[Suspect]:
         yield _combine_single_points(run, needed)
     for component in (*needed, *(one for one in lost if one not in needed)):
         yield _single_point(run, component)
+        if component.role == "database" and not component["replicas"] and run.happens("spike"):
+            # One follower may be unable to carry the rush alone.
+            yield _single_point(run, component.having(replicas=2))
     for wire in run.wires:
         first, *others = run.servers[wire.target]
         is_outside = run.ends(wire)[0].type.placed == "everywhere"

@@ -57,7 +57,7 @@ days:
      seconds: 10, p99_ms: 1500, incidents: [{what: slow, of: reviews, times: 50}, {what: slow,
      of: payment, times: 20, for_s: 6}, {what: crash, of: workers, at_s: 6, for_s: 1}, {what: crash,
      of: queue, at_s: 1, for_s: 4}]}
-  - {name: sale, title: The sale day, hidden: false, seconds: 18, p99_ms: 2000,
+  - {name: sale, title: The sale day, hidden: false, seconds: 18, p99_ms: 1500,
      availability_percent: 98, incidents: [{what: spike, times: 8, at_s: 1, rise_s: 14}]}
   - {name: dead-zone, title: A zone loses power, hidden: false, seconds: 8, p99_ms: 3000,
      availability_percent: 92, recovery_s: 4, incidents: [{what: dead-zone}]}
