@@ -93,7 +93,9 @@ def _undo_needless(trials: Trials, drawn: Design, repaired: Design, first: list[
 def _take_step(
     trials: Trials, tried: list[Design], scenario: Scenario, missed: ScenarioRun
 ) -> Design | None:
-    """The first remedy that saves the run within the budget, or else the one that helps most."""
+    """The first remedy that saves the run within the budget, or else the one that helps most.
+    Of those that save it above the budget, the cheapest is best.
+    """
     repairs = (one for one in list_repairs(tried[-1], trials.brief, missed) if one[1] not in tried)
     helpful, before = [], _measure_miss(missed, tried[-1])
     for suspect, design in islice(repairs, REMEDIES_MAX):
@@ -107,7 +109,8 @@ def _take_step(
         is_too_costly = cost > trials.brief.budget_dollars
         if run.result.met and not is_too_costly:
             return design
-        helpful.append((is_too_costly, _measure_miss(run, design), design))
+        rank: tuple[float, ...] = (False, cost) if run.result.met else _measure_miss(run, design)
+        helpful.append((is_too_costly, rank, design))
     return min(helpful, key=lambda one: one[:2])[2] if helpful else None
 
 

@@ -164,6 +164,9 @@ def relieve(run: Evidence, component: Component, text: str) -> Iterator[Suspect]
         saved_ms, total_ms = (sum(k.share * k.work_ms for k in group) for group in (public, kinds))
         if 4 * saved_ms > total_ms:
             yield from with_cdn(run, component.id, text)
+    is_replicated = component.role == "database" and component["replicas"] == 1
+    if is_replicated and run.happens("crash") and run.happens("spike"):
+        yield with_settings(component, text, "a second follower", replicas=2)
     if component.part == "service" and run.happens("spike"):
         yield as_fleet(run, component, text)
     for suspect in more_capacity(component, text):

@@ -8,7 +8,7 @@ chapter:
   lesson: "8.3"
   trouble: database-crash
   unguided: true
-  start_percent: 30
+  start_percent: 37
   task: >-
     Take orders again within four seconds after the database's machine stops, and lose no order that
     the shop has confirmed. That evening brings 45 pages and 15 orders a second. In the database, a
@@ -43,8 +43,6 @@ aims_incidents: true
 days:
   - {name: crash, title: A machine stops, hidden: false, seconds: 10, p99_ms: 4000,
      availability_percent: 50, recovery_s: 4, incidents: [{what: crash, of: service}]}
-  - {name: newsletter, title: The newsletter goes out, hidden: false, seconds: 8,
-     incidents: [{what: spike, times: 4}]}
   - {name: slow-reviews, title: The reviews are slow, hidden: false, seconds: 8,
      incidents: [{what: slow, of: reviews, times: 50}]}
   - {name: database-crash, title: The database's machine stops, hidden: false, seconds: 12,
