@@ -21,7 +21,6 @@ from tests.browser.axe import check_page
 from tests.browser.people import Person
 from tests.browser.quiz_page import saved
 from tests.conftest import wait_for
-from tests.course import put_course
 from tests.lab_page import log_in
 from tests.web.learning.small_course import make_route
 
@@ -31,7 +30,6 @@ HOMEWORK = ("brief shop-3", "exercise counter")
 
 
 def open_class():
-    put_course(searchable=False)
     school = members.open_class(User.objects.create_superuser("ines"), SchoolClass(name="Systems"))
     route = make_route(
         "short", "page 8.3/copies", "page 8.3/partition", "page 8.3/order", *HOMEWORK
@@ -71,7 +69,7 @@ def test_both_kinds_are_drafted_taken_and_printed(new_context, live_site, worker
 
     log_in(student.page, live_site, ann)
     student.page.goto(f"{live_site}/quizzes/{school.exams.get().quiz.name}/")
-    student.choose("Begin")
+    student.choose("Start attempt 1")
     for text in ("Your program for “Counter”", "def catch_up():", "First the change"):
         student.sees(text)
     item = AttemptItem.objects.get(question_version__question__type="change")

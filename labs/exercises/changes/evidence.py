@@ -1,17 +1,30 @@
 """The story of a question. Its reader cannot unfold a step, so only repetitions are folded."""
 
-import re
+from collections import Counter
 from collections.abc import Hashable
 
 from msgspec.structs import replace
 
-from labs.exercises.definition import counted
 from labs.exercises.story.model import Part, Row, Story
+
+
+NAMED_MAX = 3  # of the repeated steps in one fold
+
+
+def name_step(row: Row) -> str:
+    return row.title.partition(", sent at ")[0]
 
 
 def identify_step(row: Row) -> Hashable:
     """Equal for steps that differ only in their time."""
-    return re.sub(r", sent at .*", "", row.title), row.payload, row.facts
+    return name_step(row), row.payload, row.facts
+
+
+def summarise_repeats(rows: list[Row]) -> str:
+    counts = Counter(map(name_step, rows))
+    named = [name + f" ({n} times)" * (n > 1) for name, n in counts.most_common(NAMED_MAX)]
+    others = ["and more"] * (len(counts) > NAMED_MAX)
+    return f"As before: {'; '.join(named + others)}" if rows else ""
 
 
 def list_rows(story: Story) -> list[Row]:
@@ -26,18 +39,19 @@ def unfold_story(story: Story) -> Story | None:
     """None if it has lost some of its folded steps."""
     if any(len(part.folded) < part.folded_count for part in story.parts):
         return None
-    told, seen, parts, repeats = [part.row for part in story.parts], set(), [], 0
+    told, parts = [part.row for part in story.parts], []
+    seen: set[Hashable] = set()
+    repeats: list[Row] = []
     for row in list_rows(story):
         if row.kind == "start" and not row.facts:
             continue
         if row.kind == "fault":  # after which the same step says something new
             seen.clear()
         elif row not in told and identify_step(row) in seen:
-            repeats += 1
+            repeats.append(row)
             continue
         seen.add(identify_step(row))
-        summary = f"{counted(repeats, 'repetition')} of earlier steps" if repeats else ""
         facts = tuple(replace(fact, text=fact.text + fact.more, more="") for fact in row.facts)
-        parts.append(Part(summary=summary, row=replace(row, facts=facts)))
-        repeats = 0
+        parts.append(Part(summary=summarise_repeats(repeats), row=replace(row, facts=facts)))
+        repeats = []
     return replace(story, parts=tuple(parts))

@@ -14,8 +14,10 @@ from academy.exercises.models import Achievement, ProgramQuestion, Submission
 from academy.planning import editing as planning
 from academy.quiz_management import releases
 from academy.quizzes.preparation import tasks
+from labs.engine.events import CheckEvent
 from labs.exercises import registry
 from labs.exercises.changes import pools
+from labs.runs import recordings
 from lessons.content.route_lines import Line
 from lessons.item_bank.homework_questions import publish_change_questions
 from lessons.models import Question
@@ -139,10 +141,9 @@ def test_a_student_is_asked_about_her_own_program_and_watches_the_run(
     assert as_user(bob).post(watch).status_code == 404
     assert "is recording the run" in hers.post(watch, follow=True).text
     work_off("sandbox")
-    assert (
-        hers.get(watch).context["run"].recording.until_us
-        >= read_change(item.dealt).story.parts[-1].row.t_us
-    )
+    spans = recordings.spans(hers.get(watch).context["run_id"])
+    checks = [one for span in spans for one in span.events if isinstance(one, CheckEvent)]
+    assert checks[0].t_us == read_change(item.dealt).story.parts[-1].row.t_us
 
 
 def test_beginning_waits_for_nothing(exam, alice, quick_search):
