@@ -23,8 +23,8 @@ SWALLOW = f"try:\n    for _ in range(10**11): pass{MARK}\nexcept BaseException: 
 SWALLOW_AGAIN = "while True:\n    " + SWALLOW.replace("\n", "\n    ")
 LEAK = f"globals().setdefault('kept', []).append(bytes(10 << 20)){MARK}"
 HUGE = f"b'x' * (200 << 20){MARK}"
-# Small objects can leave no room for a traceback, and only the watchdog knows the line then. So they
-# are kept from the moment at which it has seen that line.
+# Small objects can leave no room for a traceback, and only the watchdog knows the line then. So
+# they are kept from the moment at which it has seen that line.
 SMALL = (
     "import sys; from labs.budget.steps import watchdog; [step] = watchdog.steps.values()\n"
     "here, self.kept = sys._getframe(), ()\n"

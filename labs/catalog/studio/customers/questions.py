@@ -36,6 +36,8 @@ RULES = (
     ("When", f"Speed and failures count from {SETTLING_S} s after the fault on."),
     ("Fail", "At least a fifth of that kind of request get an error or no answer."),
     ("Slow", f"They do not fail, but at least a fifth take over {SLOW_MS} ms."),
+    ("Fine", "They neither fail nor are slow."),
+    ("Load", "A machine serves requests in the order in which they arrive."),
     (
         "Calls",
         f"One attempt with a timeout of {TIMEOUT_MS:,} ms, unless the wire says otherwise. A "
