@@ -311,7 +311,7 @@ def remember_names(plans: Sequence[Plan], rows: Sequence[Row]) -> None:
     """Also where nothing else changes, so that a later correction can be told from the roster's."""
     people = [one.enrolment or one.invitation for one in plans]
     for model in (Membership, Invitation):
-        changed = [
+        changed: list[Any] = [
             model(pk=person.pk, roster_name=row.name)
             for person, row in zip(people, rows, strict=True)
             if isinstance(person, model) and row.name not in ("", person.roster_name)

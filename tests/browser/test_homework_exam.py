@@ -76,7 +76,7 @@ def test_both_kinds_are_drafted_taken_and_printed(new_context, live_site, worker
     student.page.get_by_label(f"Line {read_change(item.dealt).key_line},").check()
     saved(student.page)
     check_page(student.page, "questions about homework")
-    student.choose("Submit", "Submit now")
+    student.choose("Submit", "Submit anyway")
     student.sees("when your instructor releases them")
     with transaction.atomic():
         releases.release(school.exams.get().find_schedule(), shown=True)

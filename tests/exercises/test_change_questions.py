@@ -38,7 +38,7 @@ def test_a_program_of_two_files_gives_a_question_without_its_cribs():
     helper = (
         '"""CRIB"""\ndef total(lists):  # CRIB\n    print("CRIB")\n    return sum(map(sum, lists))'
     )
-    main = OWN.replace("sum(map(sum, deltas.values()))", "total(deltas.values())")
+    main = OWN.replace("sum(totals.values())", "total([totals.values()])")
     main = main.replace("import node\n", "import node\nfrom sums import total\n")
     asked = search.ask_about(COUNTER, join_files(main, {"sums.py": helper}), "1")
     assert len({change.line for change in asked.changes}) == 4
@@ -144,4 +144,4 @@ def test_no_blind_strategy_gains_much(strategy):
 
     share = mean(map(score, list_questions(for_marks=True)))
     print(f"{strategy}: {share:.0%}")
-    assert share < 0.4
+    assert round(share, 2) <= 0.35

@@ -14,7 +14,7 @@ from academy.operations.launch.terminal import complain
 from academy.runtime.paths import ROOT
 
 UNCHECKED = ".ci/unchecked.txt"
-UNCHECKED_COUNT = 388  # never raise it
+UNCHECKED_COUNT = 387  # never raise it
 # TypeScript reads the directive only among the comments before the first statement.
 LEADING_COMMENTS = re.compile(r"(?:\s+|//.*|/\*(?s:.*?)\*/)*")
 DIRECTIVE = re.compile(r"^\s*// *@ts-(check|nocheck)\b", re.MULTILINE)

@@ -7,7 +7,6 @@ from msgspec.structs import replace
 
 from labs.exercises.story.model import Part, Row, Story
 
-
 NAMED_MAX = 3  # of the repeated steps in one fold
 
 

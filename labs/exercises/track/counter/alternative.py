@@ -2,33 +2,38 @@
 
 from cluster import node
 
-deltas = {id: [] for id in node.peers} | {node.id: node.load("own", [])}
+own = node.load("own", [])
+counts = dict.fromkeys(node.peers, 0)
+totals = dict.fromkeys(node.peers, 0)
 
 
 @node.on("add")
 def add(msg):
-    deltas[node.id].append(msg.delta)
-    node.save(own=deltas[node.id])
+    own.append(msg.delta)
+    node.save(own=own)
     msg.reply()
 
 
 @node.on("read")
 def read(msg):
-    msg.reply(value=sum(map(sum, deltas.values())))
+    value = sum(own) + sum(totals.values())
+    msg.reply(value=value)
 
 
 @node.every(1500)
 def pull():
     for peer in node.peers:
-        node.send(peer, "fetch", first=len(deltas[peer]))
+        node.send(peer, "fetch", first=counts[peer])
 
 
 @node.on("fetch")
 def fetch(msg):
-    msg.reply(first=msg.first, deltas=deltas[node.id][msg.first :])
+    if msg.first < len(own):
+        msg.reply(first=msg.first, deltas=own[msg.first :])
 
 
 @node.on("fetch_ok")
 def fetched(msg):
-    if msg.first == len(deltas[msg.src]):
-        deltas[msg.src] += msg.deltas
+    if msg.first == counts[msg.src]:
+        counts[msg.src] += len(msg.deltas)
+        totals[msg.src] += sum(msg.deltas)
