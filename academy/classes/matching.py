@@ -208,7 +208,7 @@ def reopen(found: Invitation, enrolment: Membership) -> None:
     taken = {
         name: member_details.ERASED.get(name)
         for name in member_details.ALL
-        if getattr(enrolment, name) == getattr(found, name)
+        if name == "roster_name" or getattr(enrolment, name) == getattr(found, name)
     }
     member_details.change(found.school_class, [(enrolment, taken)])
     if found.name and enrolment.listed_as == found.name:

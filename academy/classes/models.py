@@ -131,9 +131,9 @@ class Section(models.Model):
 class RosterDetails(models.Model):
     """A student's details in a class. An invitation keeps them until the student joins."""
 
-    # text, because leading zeros are part of it
     # The name as the newest roster gave it, which staff may have corrected since.
     roster_name = models.CharField(max_length=150, default="", db_default="", editable=False)
+    # text, because leading zeros are part of it
     student_number = models.CharField(max_length=150, blank=True, default="", db_default="")
     first_name = models.CharField(max_length=150, blank=True, default="", db_default="")
     last_name = models.CharField(max_length=150, blank=True, default="", db_default="")

@@ -26,7 +26,7 @@ DELETED, KEPT, EMPTIED, STAYS = Fate
 KEPT_BY_OTHERS = (
     "what was decided about somebody else stays theirs; nobody's name stands beside it any more"
 )
-NOT_ASKED_YET = "it has the key of a coming exam, whose attempt tells it afterwards"
+NOT_ASKED_YET = "not exported: it has the key of a coming exam, whose attempt tells it afterwards"
 
 
 class Line(NamedTuple):

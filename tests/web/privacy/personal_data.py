@@ -13,7 +13,7 @@ from academy.calendars.models import Feed
 from academy.classes import members
 from academy.classes.models import Invitation, JoinMethod, Membership, Role, SchoolClass
 from academy.exercises import modules, tokens
-from academy.exercises.models import Achievement, Submission, Version
+from academy.exercises.models import Achievement, ProgramQuestion, Submission, Version
 from academy.form_drafts.models import FormDraft
 from academy.gradebook import cell_values, columns
 from academy.gradebook.models import Column
@@ -263,13 +263,20 @@ def note(user, attempt):
     item.runs.create(run=run)
     code = {"user": user, "slug": "echo", "item": item, "source": f"planted-code of {NAME}"}
     version = Version.objects.create(**code, number=1, kind="saved")
-    Submission.objects.create(
+    submission = Submission.objects.create(
         **code,
         kind="tests",
         state="done",
         version=version,
         run=run,
         story={"lanes": [], "parts": []},
+    )
+    ProgramQuestion.objects.create(
+        schedule=attempt.quiz.schedules.get(school_class=attempt.school_class),
+        user=user,
+        slug="echo",
+        submission=submission,
+        dealt={"listing": code["source"]},
     )
     Design.objects.create(user=user, item=item, name=NAME)
     Judgement.objects.create(user=user, item=item, kind="mark", brief={})
