@@ -104,6 +104,7 @@ class WhichChange(QuestionType):
             "summary": exercise.summary if exercise else "",
             "is_own": dealt["is_own"],
             "lines": [(number, text, number in suspects) for number, text in lines],
+            "nodes": asked.case.nodes,
             "guarantee": asked.guarantee,
             **lay_out_lanes(asked.story),
             "control": "radio",
