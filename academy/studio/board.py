@@ -35,7 +35,7 @@ from labs.pages.json_api import body_of, json_view
 from labs.pages.player import player_context
 from labs.places import Kind, Place
 from labs.studio.dealt import pools
-from labs.studio.judge import OVERSPEND_PERCENT_MAX, as_judged
+from labs.studio.judge import OVERSPEND_PERCENT_MAX, SEEDS, as_judged
 from labs.studio.ladder import Open
 from labs.studio.problems import problems
 from labs.users import require_user
@@ -154,12 +154,15 @@ def run(request: HttpRequest, workspace: Workspace) -> JsonResponse:
     brief = drop_secrets(watching.find_brief(workspace, asked.get("scenario")))
     user = ensure_user(request)
     rehearsal = read_rehearsal(asked, design, brief)
+    seed = asked.get("seed")
+    if rehearsal and seed is None:  # the judge gives each turn its own seed
+        seed = SEEDS[(rehearsal["turn"] - 1) % len(SEEDS)]
     with transaction.atomic():
         made = runs.create(
             user,
             LAB.slug,
             parameters=parameters(as_judged(design) if rehearsal else design, brief),
-            seed=asked.get("seed"),
+            seed=seed,
             place=Place.at(Kind.DESIGN, workspace.design.pk),
         )
         if rehearsal:

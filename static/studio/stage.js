@@ -21,6 +21,7 @@ const TALLIES = /** @type {const} */ ([
 ]);
 
 const LUCKY = "This run was lucky. The judge found another in which the design fails.";
+const UNLUCKY = "The design survived the judge's runs. This one was unlucky, and does not count.";
 
 /** @param {Outcome} outcome */
 function describeResult({ met, slow, failed, harm }) {
@@ -154,15 +155,16 @@ export class Stage {
 
   /**
    * How the finished run ended. The numbers are left to the verdict, which has those of the
-   * worst of several runs, and which has the last word on a run that survived.
+   * worst of several runs, and which has the last word.
    */
   get result() {
     const { outcome } = this;
     if (!outcome || outcome.stopped || this.isPlaying) return null;
-    const isMissed = (/** @type {any} */ day) => day.name === outcome.scenario && !day.met;
-    const wasLucky = outcome.met && this.board.verdict?.days.some(isMissed);
-    const words = `${this.scenario?.title}. ${wasLucky ? LUCKY : describeResult(outcome)}`;
-    return { state: outcome.met && !wasLucky ? "met" : "missed", words };
+    const isPlayed = (/** @type {any} */ day) => day.name === outcome.scenario;
+    const { met } = this.board.verdict?.days.find(isPlayed) ?? outcome;
+    const overruled = met ? UNLUCKY : LUCKY;
+    const words = met === outcome.met ? describeResult(outcome) : overruled;
+    return { state: met ? "met" : "missed", words: `${this.scenario?.title}. ${words}` };
   }
 
   clear() {

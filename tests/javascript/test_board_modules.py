@@ -370,3 +370,20 @@ def test_two_regions_face_each_other_and_a_remote_witness_has_its_own(js: Script
 
     side_by_side = [[200, 0], [200, 0]]
     assert layouts == [[["London", "Toronto", "Washington"], side_by_side, side_by_side]] * 4
+
+
+@pytest.mark.parametrize(("is_met", "state"), [(True, "met"), (False, "missed")])
+def test_the_verdict_overrules_a_run_that_ended_otherwise(
+    js: Script, is_met: bool, state: str
+) -> None:
+    result = js(f"""const canvas = {{ getContext: () => ({{}}) }}; // shapes.js measures text
+      globalThis.document = {{ createElement: () => canvas, fonts: new EventTarget() }};
+      const {{ Stage }} = await import("/static/studio/stage.js");
+      const met = {json.dumps(is_met)};
+      return Object.assign(Object.create(Stage.prototype), {{
+        resolve: null,
+        outcome: {{ scenario: "dark", met: !met, slow: 0, failed: 9, harm: "" }},
+        board: {{ verdict: {{ days: [{{ name: "dark", met }}] }} }},
+      }}).result;""")
+
+    assert result["state"] == state and "lucky" in result["words"]

@@ -223,6 +223,13 @@ def test_a_run_can_begin_with_an_open_scenario_and_gives_way_too(hers, alice, mo
         assert send(hers, url, design=design, **wrong).status_code == 400
 
 
+def test_the_board_plays_a_turn_under_the_seed_that_the_judge_gives_it(hers, alice):
+    own = Design.objects.create(user=alice, slug="shop-10")
+    design = plain(library.reference("shop-10"))
+    send(hers, f"{own.get_absolute_url()}run/", design=design, scenario="dead-region")
+    assert Run.objects.get().seed == 3, "Washington is lost in the third run"
+
+
 def test_a_hidden_scenario_cannot_be_played(hers):
     url = f"{drawn(hers, brief='bank')}run/"
     hidden = next(day.name for day in library.briefs()["bank"].days if day.hidden)
