@@ -31,6 +31,12 @@ register.simple_tag(list_rows)
 register.simple_tag(count_hidden)
 
 
+@register.filter
+def bind_percent(text: str) -> str:
+    """Keeps a number and its percent sign on one line."""
+    return text.replace(" %", "\N{NO-BREAK SPACE}%")
+
+
 @register.inclusion_tag("studio/parts/story.html")
 def show_story(task: Task, notices: Notices | None = None, slot: int = 0) -> dict[str, Any]:
     """In an attempt, `slot` is the question that `notices` may correct."""

@@ -133,6 +133,13 @@ function chooseTrouble() {
   if (!missed.includes(trouble)) trouble = missed.find(isOpen) ?? trouble;
 }
 
+/** A failed test must not end on a scenario that the design survives. */
+function playMiss() {
+  const missed = results.filter(({ met }) => !met).map(({ name }) => name);
+  if (!missed.length || missed.includes(board.board?.stage?.scenario?.name ?? "")) return;
+  play(missed.includes(trouble) ? trouble : missed[0]);
+}
+
 /** Follows the element #judgement, which htmx replaces. */
 async function showJudgement() {
   setText(byId("announcement"), judgement.querySelector("h3")?.textContent ?? "");
@@ -151,6 +158,7 @@ async function showJudgement() {
   if (isCurrent && passed?.hidden === false && (isAwaited || wasFailing) && !work.hidden)
     present(passed);
   else if (isAwaited) showRows();
+  if (isAwaited && isCalm) playMiss();
   isAwaited &&= Boolean(judgement.querySelector("[data-open]"));
   await customElements.whenDefined("studio-board");
   board.showVerdict(isCurrent ? verdict : null);

@@ -260,7 +260,7 @@ def test_a_stored_mark_stays_until_an_instructor_regrades(
     Judgement.objects.update(conditions="earlier")
     publish(QUESTION.replace("5000", "6000"))
     QuizSchedule.objects.update(closes_at=timezone.now(), grace_s=0)
-    assert "Only 11 %" in hers.get(f"/attempts/{attempt.pk}/").text
+    assert "Only 11\xa0%" in hers.get(f"/attempts/{attempt.pk}/").text
     assert points(attempt) == 1 and Judgement.objects.count() == 1
     regrade = requests.plan(Question.objects.get(), attempt.school_class, "new_key", instructor)
     requests.resume(regrade.pk)
