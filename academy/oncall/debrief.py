@@ -122,8 +122,9 @@ def build(shift: Shift, query: Any) -> dict[str, Any]:
     errors = {name: series["errors"] for name, series in shift.replays.items()}
     low = max(0, 90 - max(map(max, (restoration["errors"], *errors.values()))) // 10 * 10)
     if isinstance(shift.plan, ShopNight):
-        page = explain_shop_night(shift, shift.plan, errors, low)
-        nobody, yours = map(describe_failures, (shift.replays["happened"], restoration))
+        nights = shift.replays["happened"], restoration, shift.replays["mitigated"]
+        nobody, yours, ours = compare_failures(*nights)
+        page = explain_shop_night(shift, shift.plan, errors, low, ours)
     else:
         nobody = yours = ""
         page = explain_post_mortem(shift, errors, low)
@@ -141,32 +142,37 @@ def build(shift: Shift, query: Any) -> dict[str, Any]:
     }
 
 
-def count_failures(night: judge.Replay) -> int | None:
+def count_failures(night: judge.Replay, end: int | None = None) -> int | None:
     """After the student took over. None for a shift that was judged without this count."""
     if "requests" not in night:
         return None
-    minutes = zip(night["requests"][ARRIVAL:], night["errors"][ARRIVAL:], strict=True)
+    minutes = zip(night["requests"][ARRIVAL:end], night["errors"][ARRIVAL:end], strict=True)
     return sum(requests * percent for requests, percent in minutes) // 100
 
 
-def describe_failures(night: judge.Replay) -> str:
-    """Nights differ in length, so it names the time that it counts."""
-    if (failed := count_failures(night)) is None:
+def compare_failures(*nights: judge.Replay) -> list[str]:
+    """Nights differ in length, so only the minutes that all of them have are counted."""
+    end = min(len(night["errors"]) for night in nights)
+    return [describe_failures(night, end) for night in nights]
+
+
+def describe_failures(night: judge.Replay, end: int) -> str:
+    if (failed := count_failures(night, end)) is None:
         return ""
-    errors = night["errors"][ARRIVAL:]
+    errors = night["errors"][ARRIVAL:end]
     return (
-        f"About {failed:,} requests failed in the {len(errors)} minutes after you took over, and "
-        f"{max(errors)} % in the worst minute."
+        f"About {failed:,} requests failed in the first {len(errors)} minutes after you took over, "
+        f"and {max(errors)}\N{NO-BREAK SPACE}% in the worst minute."
     )
 
 
 def explain_shop_night(
-    shift: Shift, plan: ShopNight, errors: dict[str, list[int]], low: int
+    shift: Shift, plan: ShopNight, errors: dict[str, list[int]], low: int, our_failures: str
 ) -> dict[str, Any]:
     night, ours = Night.objects.get(shift=shift), shift.replays["mitigated"]
     found = night.found
     titles = {"no fault": "Without the fault", "no rush": "Without the rush"}
-    mitigation = f"{describe_failures(ours)} {describe_settings(plan.mitigation, plan.design)}"
+    mitigation = f"{our_failures} {describe_settings(plan.mitigation, plan.design)}"
     struck = (box.title for box in read_design(night.drawing).boxes if box.id == found.struck)
     return {
         "replays": [

@@ -10,7 +10,7 @@ from academy.studio.diagrams import lay_out
 from labs.engine.errors import ParameterError
 from labs.studio import library
 from labs.studio.incidents import judge, own_shop, telemetry
-from labs.studio.incidents.actions import Action, count_cores, write_script
+from labs.studio.incidents.actions import ARRIVAL, Action, count_cores, write_script
 from labs.studio.incidents.files import USERS, Command, Setting, ShopNight, configure
 from labs.studio.search import paging
 from labs.studio.shop import read_solution
@@ -121,8 +121,14 @@ def test_a_restart_that_does_harm_shows_in_the_failed_requests():
     restart = Action(what="restart", of="shop")
     idle, harmful = (own_shop.judge_restoration(plan, (one, *cure)) for one in (wait, restart))
     assert debrief.count_failures(harmful) > debrief.count_failures(idle) + 10
-    assert f"{max(harmful['errors'])} % in the worst minute" in debrief.describe_failures(harmful)
-    assert debrief.describe_failures({"errors": idle["errors"]}) == "", "as it was once stored"
+    assert f"{max(harmful['errors'])}\xa0% in the worst" in debrief.compare_failures(harmful)[0]
+    assert debrief.compare_failures({"errors": idle["errors"]}) == [""], "as it was once stored"
+
+
+def test_nights_of_different_lengths_are_compared_over_the_same_minutes():
+    nights = ({"requests": [100] * n, "errors": [10] * n} for n in (ARRIVAL + 16, ARRIVAL + 30))
+    short, long = debrief.compare_failures(*nights)
+    assert short == long and "160 requests failed in the first 16 minutes" in short
 
 
 @pytest.mark.parametrize("slug", LATER)
