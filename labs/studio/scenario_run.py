@@ -63,6 +63,7 @@ def play(design: Design, brief: Brief, scenario: Scenario, seed: int, turn: int 
     simulation.start()
     lost = [] if scenario.name == ORDINARY else begin(simulation, scenario, turn)
     end_us, servers = scenario.seconds * 10**6, list(nodes(simulation, StudioServer))
+    lost += _explain_zones(scenario, servers)
     busy: list[list[int]] = []  # the meter of each server, at each look
     for t_us in range(0, end_us + 1, LOOK_US):
         whole = _run(simulation, t_us)
@@ -77,6 +78,14 @@ def play(design: Design, brief: Brief, scenario: Scenario, seed: int, turn: int 
     peaks = {id: meter["peak_percent"] for id, meter in components.items()}
     evidence = Evidence(design, servers, simulation.stats, result, Harm.measure(simulation), peaks)
     return ScenarioRun(result, components, suspects(evidence), describe_measurements(evidence))
+
+
+def _explain_zones(scenario: Scenario, servers: list[StudioServer]) -> list[str]:
+    regions = {server.config.region for server in servers if server.config.zone}
+    loses_zone = any(incident.what == "dead-zone" for incident in scenario.incidents)
+    return ["This scenario takes that zone down in every region."] * (
+        loses_zone and len(regions) > 1
+    )
 
 
 def _run(simulation: Simulation, through_us: int) -> bool:

@@ -125,7 +125,9 @@ class _ObservedNight(Night):
             span = self.open.pop(key)
             if self.is_running(span.caller):
                 self._close_span(span, span.until_us, "timed out")
-                text = f"WARN call to {span.to} timed out after {(span.ms or 0) / 1000:.1f} s"
+                ms = span.ms or 0
+                waited = f"{ms:.0f} ms" if ms < 100 else f"{ms / 1000:.1f} s"
+                text = f"WARN call to {span.to} timed out after {waited}"
                 self.logs.write(minute, span.caller, text)
 
     def _write_routine_lines(self, minute: int, servers: list[StudioServer]) -> None:
