@@ -32,6 +32,7 @@ class Students:
                 self.listed.setdefault(row.enrolment.email.lower(), {})[pk] = row
             if row.enrolment.student_number:
                 self.numbered.setdefault(row.enrolment.student_number, {})[pk] = row
+        self.names = {row.enrolment.listed_as.casefold() for row in rows} - {""}
         self.usernames = {*self.accounts, *self.listed}
         self.logins, self.numbers = Spellings(self.listed), Spellings(self.numbered)
         self.unconfirmed = matching.list_unconfirmed_usernames(school_class)
@@ -45,7 +46,7 @@ class Students:
         candidates = self.find_candidates(line)
         if not candidates:
             what = f"{line.label[:60]!r} is not a student of this class."
-            example = "correct the name, or take the line out"
+            example = "correct the name, or take the line out until that student has joined"
             if similar := self.suggest_name(line.label):
                 what, example = f"{what} Did you mean {similar}?", similar
             return make_problem(line, what, "a user name from the roster.", example)
@@ -62,6 +63,10 @@ class Students:
                 f"Nobody has confirmed that the account {line.username!r} is the roster's student."
             )
             return make_problem(line, what, "a confirmed student.", "answer yes or no under People")
+        name = candidates[0].enrolment.name
+        if line.name.casefold() in self.names and line.name.casefold() != name.casefold():
+            what = f"{line.label[:60]!r} is {name}, but the line has the name of {line.name}."
+            return make_problem(line, what, "one student.", name)
         first = self.lines.setdefault(candidates[0].enrolment.pk, line.line)
         if first != line.line:
             what = f"{line.label[:60]!r} is the same student as in line {first}."

@@ -90,7 +90,7 @@ def judge_title(title: str, asked: Asked = Asked.NEVER) -> str:
 def judge_label(text: str, asked: Asked = Asked.NEVER) -> str:
     """Of a text that may begin as "Answer: three" does. "Answer: ____" is for students to fill."""
     start = text[:LABEL_LENGTH_MAX]
-    if STAFF_ASIDE.match(start):
+    if STAFF_ASIDE.match(start) or (asked and start.startswith("Note:") and MENTION.search(text)):
         return STAFF_NOTES
     for end in LABEL_END.finditer(start):
         is_blank, is_colon = BLANK.fullmatch(text[end.end() :].strip()), end[0] in ":："

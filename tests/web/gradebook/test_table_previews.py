@@ -189,3 +189,11 @@ def test_extra_credit_is_entered_once_it_is_confirmed(ines, school, essay, alice
 def test_a_damaged_preview_is_an_empty_file(ines, taught, packed):
     shown = ines.post(f"/classes/{taught().pk}/roster/", {"packed": packed, "role": "x"})
     assert "The file is empty." in shown.text
+
+
+def test_a_number_beside_a_classmates_name_is_refused(school, essay, bob):
+    take(school, "Student ID,First name,Last name,Email\n777,Bo,Berg,bo@fjord.example\n")
+    ((_, token),) = members.make_links(school, matching.waiting(school))
+    members.join_by_link(bob, token)
+    plan = csv_files.plan_import(school, f"Student ID,Name,Essay\n{NUMBER},Bo Berg,22\n".encode())
+    assert "is Ada Aas, but the line has the name of Bo Berg" in plan.problems[0].what

@@ -171,6 +171,7 @@ def test_an_ordinary_title(title):
         "## Exercise 1\n\nPublic\n\nSolution: PRIVATE.\n\nThen PRIVATE.\n\nNote: Public",
         "## Design\n\nPublic\n\nSolution: PRIVATE.\n\nThen Public.",
         "Public? (Answer: PRIVATE) Public",
+        "Public?\n\nNote: PRIVATE, most miss the answer.\n\nNote: Public",
         "Q1. Public?\nAnswer: PRIVATE.\nQ2. Public?\nAnswer: PRIVATE",
         "1. Public?\n\n   **Answer:** PRIVATE\n2. Public?\n   - Solution: PRIVATE\n3. Public",
         "Public\n\n- Answer: PRIVATE\n- Public",

@@ -188,7 +188,8 @@ def test_a_worker_runs_only_the_jobs_of_its_queue(kind, ran):
     kind().enqueue("a")
     assert not worker.work("grading") and not ran
     assert {name: kind.queue for name, kind in KINDS.items() if kind.queue == "sandbox"} == {
-        "submissions": "sandbox"
+        "submissions": "sandbox",
+        "program-questions": "sandbox",
     }
 
 
