@@ -91,7 +91,7 @@ def search_questions(
 ) -> QuerySet[Question]:
     """Also finds the user's own questions and those about programs, which name no pages."""
     on_pages = selection.filter_questions(Question.objects.all(), Criteria(pages=criteria.pages))
-    is_pageless = Q(owner=user, pages=[]) | Q(type=changes.TYPE_NAME, pages=[])
+    is_pageless = Q(owner=user, pages=[]) | Q(type__in=changes.list_type_names(), pages=[])
     in_scope = allowed.filter(Q(pk__in=on_pages) | is_pageless)
     return selection.filter_questions(in_scope, replace(criteria, pages=()))
 

@@ -22,7 +22,6 @@ from lessons.concepts import own_concepts
 from lessons.content import course_files
 from lessons.content.concepts import Concept
 from lessons.item_bank import dealing, question_store, selection, skills, variant_stock
-from lessons.questions import changes
 from lessons.questions.trials import SURVEY_RUNS
 
 GONE = "has been withdrawn from the bank, or is no longer shared"
@@ -107,7 +106,7 @@ class Draft:
 
     @property
     def asks_about_programs(self) -> bool:
-        return any(asked.question.type == changes.TYPE_NAME for asked in self.questions.values())
+        return any(asked.kind.is_about_programs for asked in self.questions.values())
 
     @cached_property
     def mix(self) -> skills.Mix:

@@ -67,7 +67,7 @@ def practise(request: HttpRequest, slug: str, slot: int = 1) -> HttpResponse:
     if answer:
         mark = kind.grade(question, dealt, answer)
         page |= {"said": {one.id: one for one in mark.said}, "key": kind.key_view(question, dealt)}
-    page |= {"question": question, "view": kind.view(question, dealt, answer)}
+    page |= {"question": question, "kind": kind, "view": kind.view(question, dealt, answer)}
     return render(request, "exercises/changes.html", page | {"next": slot % len(deals) + 1})
 
 

@@ -25,7 +25,7 @@ from labs.sandbox import jail
 from labs.sandbox.student.programs import TransientFailure
 from lessons.item_bank import question_store
 from lessons.models import Question
-from lessons.questions.changes import TYPE_NAME, deal_change, read_change
+from lessons.questions.changes import deal_change, list_type_names, read_change
 from lessons.questions.programs import find_module
 
 PROGRAMS_MAX = 3  # of one student, for one exercise in one exam
@@ -63,7 +63,7 @@ def prepare_question(job: Job) -> None:
 
 
 def list_exercises(schedule: QuizSchedule) -> set[str]:
-    uids = Question.objects.filter(uid__in=schedule.uids, type=TYPE_NAME).values_list(
+    uids = Question.objects.filter(uid__in=schedule.uids, type__in=list_type_names()).values_list(
         "uid", flat=True
     )
     versions = question_store.load_versions(list(uids), schedule.kept_versions) if uids else {}
@@ -116,11 +116,13 @@ def put_on_paper(
     sender: Any, attempt: Attempt, schedule: QuizSchedule, types: Collection[str], **kwargs: Any
 ) -> None:
     """Receives `paper_taken`. A question is asked once, so a further attempt gets ours."""
-    if TYPE_NAME not in types:
+    if set(types).isdisjoint(list_type_names()):
         return
     own = ProgramQuestion.objects.filter(schedule=schedule, user=attempt.user_id)
     ready = dict(own.filter(dealt__isnull=False).values_list("slug", "dealt"))
-    items = attempt.items.filter(question_version__question__type=TYPE_NAME).order_by("slot")
+    items = attempt.items.filter(question_version__question__type__in=list_type_names()).order_by(
+        "slot"
+    )
     for item in items if ready else ():
         if dealt := ready.pop(read_change(item.dealt).slug, None):
             attempt.items.filter(pk=item.pk).update(dealt=item.dealt | dealt)

@@ -16,9 +16,9 @@ from lessons.item_bank.public_questions import IS_PUBLIC, list_asked_quizzes
 from lessons.item_bank.task_quizzes import make_id
 from lessons.models import Question
 from lessons.questions import model
-from lessons.questions.changes import TYPE_NAME
+from lessons.questions.changes import ID_PREFIX
 
-SOURCE = """:type: {type}
+SOURCE = """:type: change
 :exercise: {slug}
 :points: 3
 One line of a correct program for “{title}” was changed, and then a run failed. Find the change.
@@ -26,8 +26,8 @@ One line of a correct program for “{title}” was changed, and then a run fail
 
 
 def parse_change_question(slug: str) -> model.Question:
-    source = SOURCE.format(type=TYPE_NAME, slug=slug, title=registry.find(slug).title)
-    return question_store.parse_question(make_id(TYPE_NAME, slug), source)
+    source = SOURCE.format(slug=slug, title=registry.find(slug).title)
+    return question_store.parse_question(make_id(ID_PREFIX + slug), source)
 
 
 def publish_change_questions() -> None:
@@ -40,7 +40,7 @@ def has_changes(line: Line) -> bool:
 
 def find_questions(homework: Collection[Line]) -> dict[str, Line]:
     """The ids of the questions that ask about these tasks, each with its task."""
-    found = {make_id(TYPE_NAME, line.name): line for line in homework if has_changes(line)}
+    found = {make_id(ID_PREFIX + line.name): line for line in homework if has_changes(line)}
     if briefs := {line.name: line for line in homework if line.kind == "brief"}:
         dealing = Question.objects.filter(IS_PUBLIC, current__spec__dealer__in=list(briefs))
         rows = dealing.values_list("uid", "current__spec__dealer")

@@ -75,7 +75,7 @@ def select_usable(instructor: User) -> QuerySet[Question]:
     """The questions that an instructor may see in the bank and put into an exam."""
     alone = Q(stands_alone=True, is_withdrawn=False) & (Q(owner=instructor) | Q(is_shared=True))
     in_own_lesson = Q(lesson__held_by=instructor) | Q(lesson__published__author=instructor)
-    by_site = Q(uid__startswith=f"{changes.TYPE_NAME}_")  # see `homework_questions`
+    by_site = Q(uid__startswith=changes.ID_PREFIX)  # see `homework_questions`
     public = Q(pk__in=select_public(instructor))
     return Question.objects.filter(public | alone | in_own_lesson | by_site)
 

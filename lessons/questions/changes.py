@@ -7,10 +7,15 @@ from typing import Any
 import msgspec
 
 from labs.exercises.changes.model import ChangeQuestion
+from lessons.questions import registry
 from lessons.questions.model import VARIANT
 
-TYPE_NAME = "change"
+ID_PREFIX = "change_"  # of the questions that the site writes, before the exercise's slug
 STORED = "which_change"
+
+
+def list_type_names() -> list[str]:
+    return [name for name, kind in registry.types().items() if kind.is_about_programs]
 
 
 def deal_change(asked: ChangeQuestion, *, is_own: bool = False) -> dict[str, Any]:

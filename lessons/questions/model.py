@@ -163,6 +163,8 @@ class QuestionType(ABC):
     simulates: ClassVar[bool] = False
     # whether `grade` waits for a worker, so that practice stores the mark of the last try
     replays_answers: ClassVar[bool] = False
+    # whether an exam replaces what it deals by a question about the student's own program
+    is_about_programs: ClassVar[bool] = False
     is_puzzle: ClassVar[bool] = False  # a marker can type its letters from a paper
     # rises whenever `grade` would give another mark to the same answer
     grader_version: ClassVar[int] = 1

@@ -20,7 +20,7 @@ from labs.exercises.story.lanes import lay_out_lanes
 from labs.exercises.story.text import list_lines
 from lessons.questions import answer_fields
 from lessons.questions.answer_statistics import Given, Way, by_mark
-from lessons.questions.changes import TYPE_NAME, deal_change, read_change
+from lessons.questions.changes import deal_change, read_change
 from lessons.questions.forms import Form, Options, select
 from lessons.questions.model import (
     VARIANT,
@@ -39,12 +39,13 @@ NOTHING_FAILS = "Nothing fails with these requests and faults."
 
 
 class WhichChange(QuestionType):
-    name = TYPE_NAME
+    name = "change"
     title = "Which change?"
     example = ":exercise: counter"
     options = frozenset({"exercise"})
     can_check = False
     deals_again = True
+    is_about_programs = True
     ways_head = "Result"
     skill = "reasoning"
     slowness = 3.2

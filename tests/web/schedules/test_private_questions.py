@@ -159,6 +159,7 @@ def values(own):
         "page_id": ["quorum"],
         "slug": ["raft", "majority", "echo"],
         "figure": ["election"],
+        "kind": ["labs"],
         "uid": ["q-votes"],
         "schedule": [schedule.pk],
         "column": [schedule.column.pk],
