@@ -18,7 +18,7 @@ from lessons.models import Question
 from lessons.questions import model
 from lessons.questions.changes import ID_PREFIX
 
-SOURCE = """:type: change
+SOURCE = """:type: mutant
 :exercise: {slug}
 :points: 3
 One line of a correct program for “{title}” was changed, and then a run failed. Find the change.

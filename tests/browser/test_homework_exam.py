@@ -72,7 +72,7 @@ def test_both_kinds_are_drafted_taken_and_printed(new_context, live_site, worker
     student.choose("Start attempt 1")
     for text in ("Your program for “Counter”", "def catch_up():", "First the change"):
         student.sees(text)
-    item = AttemptItem.objects.get(question_version__question__type="change")
+    item = AttemptItem.objects.get(question_version__question__type="mutant")
     student.page.get_by_label(f"Line {read_change(item.dealt).key_line},").check()
     saved(student.page)
     check_page(student.page, "questions about homework")

@@ -39,7 +39,7 @@ NOTHING_FAILS = "Nothing fails with these requests and faults."
 
 
 class WhichChange(QuestionType):
-    name = "change"
+    name = "mutant"
     title = "Which change?"
     example = ":exercise: counter"
     options = frozenset({"exercise"})

@@ -104,7 +104,7 @@ def test_every_type_has_a_form_and_a_preview_without_the_key(ask, lesson_source)
         "predict": ":lab: raft\n:script: 2s crash-leader\n:measure: leader at 4s",
         "puzzle": ":lab: raft\n:puzzle: two-leaders",
         "exercise": ":exercise: echo",
-        "change": ":exercise: counter",
+        "mutant": ":exercise: counter",
         "design": ":brief: ticket-sale",
         "oncall": ":incident: shop\n:mark: diagnosis",
     }

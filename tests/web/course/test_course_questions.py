@@ -36,7 +36,7 @@ def test_the_bank_is_as_large_as_promised(bank):
     assert types["ordering"] + types["causal"] >= ORDERS_MIN
     unused = {"exercise", "bug", "essay", "fileupload"}  # these need a sandbox or a person
     unused.add("oncall")  # the routes have the incidents themselves
-    unused.add("change")  # the site writes these
+    unused.add("mutant")  # the site writes these
     assert set(types) | {"truefalse"} == set(registry.types()) - unused
     assert {question.spec["lab"] for question in bank if question.type == "predict"} == PREDICTED
 

@@ -104,7 +104,7 @@ def test_homework_gets_about_a_quarter_of_the_time_and_its_kinds_take_turns(scho
     ]
     chosen = balance.choose_questions(offered, [], 45, "seed")
     about = [candidate for candidate in chosen if candidate.is_about_homework]
-    assert {candidate.question.type for candidate in about} == {"change", "numeric"}
+    assert {candidate.question.type for candidate in about} == {"mutant", "numeric"}
     assert 0.2 <= sum(candidate.time_s for candidate in about) / (0.9 * 45 * 60) <= 0.3
 
 

@@ -62,7 +62,7 @@ def problems(*questions, names=quizzes.NOBODY):
 
 def test_there_is_a_file_for_each_type_of_grading():
     others = ["bug", "design", "essay", "exercise", "fileupload", "oncall", "puzzle", "truefalse"]
-    assert list(registry.types()) == sorted([*TYPES, *others, "change"])
+    assert list(registry.types()) == sorted([*TYPES, *others, "mutant"])
 
 
 @pytest.mark.parametrize("kind", TYPES)

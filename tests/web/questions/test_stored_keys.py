@@ -150,7 +150,7 @@ def test_a_published_formula_without_any_variant_stops_no_lesson(
     assert "Warning: 9.1.md" in import_lesson(tmp_path, f"{source}\nOne more sentence.\n")
     checks = checklist.check_lesson(lesson, source)
     assert not checks.errors and any(warning.is_computed for warning in checks.warnings)
-    assert QuestionVersion.objects.exclude(question__type="change").count() == 1
+    assert QuestionVersion.objects.exclude(question__type="mutant").count() == 1
     client = as_user(alice)
     assert "One more sentence." in client.get("/lessons/9.1/").text
     page = client.post(f"/quizzes/{Quiz.objects.get().name}/begin/", follow=True)

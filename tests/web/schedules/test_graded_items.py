@@ -118,7 +118,7 @@ def test_an_import_keeps_the_quiz_and_follows_the_lab(school, tmp_path, lesson_s
     call_command("content", "import", f"--folder={tmp_path}", "--no-posters", stdout=StringIO())
     quiz = QuizSchedule.objects.get().quiz
     assert quiz == schedule.quiz and quiz.slots == schedule.quiz.slots
-    assert dict(Question.objects.exclude(type="change").values_list("uid", "current")) == versions
+    assert dict(Question.objects.exclude(type="mutant").values_list("uid", "current")) == versions
 
 
 def test_code_in_an_exam_passes_and_can_be_opened_once_its_result_is_out(
