@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from django.core.management import call_command
+from django.db import transaction
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -245,7 +246,8 @@ def do_the_homework(student):
     for n in STUDENTS[2:]:
         line = Invitation.objects.get(username=f"student{n:02}")
         user = User.objects.create_user(line.username)
-        matching.close(line, members.enrol(line.school_class, user, JoinMethod.LINK)[0])
+        with transaction.atomic():
+            matching.close(line, members.enrol(line.school_class, user, JoinMethod.LINK)[0])
     for n in STUDENTS[1:-1]:
         RecentSitting(
             student=Student(seed="1", number=n),
