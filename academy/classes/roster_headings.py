@@ -56,7 +56,7 @@ HEADINGS = {
         apellido apellidos apellido_1 apellido_2 primer_apellido segundo_apellido""",
 }
 
-# What a column can be taken for.
+# The fields to which a column can be assigned.
 IDENTIFYING = {
     "username": "user name",
     "email": "email address",

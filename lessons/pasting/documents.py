@@ -81,7 +81,7 @@ def find_guess(data: bytes, filename: str) -> charsets.Guess | None:
 
 
 def survey(data: bytes, filename: str) -> tuple[list[Candidate], charsets.Guess | None]:
-    """What the author chooses before the conversion. Raises Refused."""
+    """The candidates and the guessed encoding, for the author to choose. Raises Refused."""
     return list_candidates(data, filename), find_guess(data, filename)
 
 
