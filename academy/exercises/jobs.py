@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db import transaction
 from django.db.models import F
+from django.dispatch import receiver
 from msgspec import to_builtins
 
 from academy.exercises import progress, verdicts
@@ -15,7 +16,7 @@ from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.jobs.retry_policy import Failed
 from academy.judging.models import State
-from academy.judging.requests import lock_user
+from academy.judging.requests import lock_user, repeated
 from academy.quizzes.homework.jobs import resume_collecting
 from academy.quizzes.marking.jobs import resume_marking
 from academy.quizzes.models import AttemptItem
@@ -71,6 +72,12 @@ def retry_later(submission: Submission, verdict: dict[str, Any]) -> Again:
     if passed_runs == before.passed_runs:
         raise Failed(f"{GIVEN_UP} {verdict['text']}")
     return Again()
+
+
+@receiver(repeated, sender=Submission)
+def repeat_verdict(request: Submission, earlier: Submission, **signal: Any) -> None:
+    request.while_open.update(run=earlier.run_id, story=earlier.story)
+    finish(request, earlier.verdict)
 
 
 @transaction.atomic

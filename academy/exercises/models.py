@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from academy.judging.models import OPEN, JudgeRequest, State
 from labs import clock
+from labs.runs import recordings
 
 
 class Code(models.Model):
@@ -53,6 +54,13 @@ class Submission(Code, JudgeRequest):
     """A request to the judge of code, which runs on a sandbox worker."""
 
     job_kind = "submissions"
+    # A verdict that refers to a run needs the whole recording of it.
+    reusable = (
+        Q(verdict__outcome="holds")
+        | Q(verdict__syntax_error__has_key="line")
+        | Q(verdict__outcome__in=("ran", "violated"), run__recording__ending=recordings.COMPLETE)
+        & ~Q(verdict__contains={"counterexample": {"repeatable": False}})
+    )
 
     class Kind(models.TextChoices):
         ONCE = "once", "one run"

@@ -24,7 +24,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST, require_safe
 
 from academy.accounts.models import User
-from academy.exercises import actions, stories, tokens, uploads
+from academy.exercises import actions, stories, tokens, uploads, verdicts
 from academy.exercises.access import View, exercise_or_404
 from academy.exercises.models import Submission, Token
 from academy.exercises.workspaces import Workspace
@@ -142,6 +142,9 @@ def describe_submission(submission: Submission) -> dict[str, str]:
     progress, verdict = submission.progress, submission.verdict
     if submission.is_open:
         text = progress.get("failure") or progress.get("text")
+        if tests := verdicts.list_results(submission):
+            passed = sum(test["outcome"] == "holds" for test in tests)
+            text = f"{passed} of {len(tests)} tests passed. {text}"
         return {"text": text or f"Position {submission.place} in the queue"}
     if not verdict:
         return {"outcome": "unknown", "text": "The run was cancelled, or newer code replaced it."}

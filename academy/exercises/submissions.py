@@ -8,11 +8,13 @@ from django.db import transaction
 from academy.exercises.models import Submission
 from academy.exercises.workspaces import Workspace
 from academy.judging import requests
+from academy.judging.models import OPEN
 from academy.quizzes.homework.jobs import follow_work
 from academy.quizzes.marking import judges
 from academy.quizzes.models import AttemptItem
 from academy.site.refusals import Refused
 from academy.site.seeds import derive_seed
+from labs.exercises import registry
 from labs.exercises.judge import SOURCE_SEEDS
 from labs.live import sandbox_workers
 from labs.runs import recordings
@@ -27,20 +29,32 @@ KEPT_MAX = requests.PER_HOUR_MAX  # in one workspace; fewer would hide submissio
 
 @transaction.atomic
 def submit(workspace: Workspace, kind: str, **fields: Any) -> Submission:
-    """New code replaces the code of its workspace in the queue. Raises Refused."""
+    """New code replaces the code of its workspace in the queue, and the same code keeps its place.
+    Raises Refused.
+    """
     if not sandbox_workers.status():
         raise Refused("The sandbox is not ready, so nothing can run now. Your code is saved.")
     user = require_user(workspace.user)
     requests.lock_user(user.pk)
+    submission = Submission(**workspace.columns, kind=kind, **fields)
     if kind != Submission.Kind.SCHEDULE:
+        submission.digest = digest_submission(submission)
+        if same := workspace.submissions.filter(digest=submission.digest, state__in=OPEN).first():
+            return same
         requests.cancel(workspace.submissions.exclude(kind=Submission.Kind.SCHEDULE))
     Submission.objects.filter(pk__in=workspace.submissions.values("pk")[KEPT_MAX:]).delete()
     recordings.make_room(user.pk)
-    submission = Submission(**workspace.columns, kind=kind, **fields)
     requests.ask(submission)
     if kind != Submission.Kind.ONCE:  # the job waits for the verdict
         follow_work(user.pk, name_quiz(Line("exercise", submission.slug)))
     return submission
+
+
+def digest_submission(submission: Submission) -> str:
+    """It includes the workspace, because a recording is deleted with the class of its exam."""
+    where = (submission.slug, registry.find(submission.slug).version, submission.item_id)
+    what = (submission.kind, submission.test, submission.first_seed, submission.source)
+    return requests.compute_digest(where, what)
 
 
 def verdict_for_mark(

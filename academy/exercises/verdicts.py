@@ -1,7 +1,10 @@
 """What each kind of submission does. Its verdict is plain data with `outcome` and `text`."""
 
+import time
 from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import dataclass
+from itertools import chain, repeat
 from typing import Any
 
 from msgspec import Struct, convert, to_builtins
@@ -17,6 +20,7 @@ from labs.exercises.judge import add_mistake, judge, size_of, syntax_verdict
 from labs.exercises.mistakes import explain_go_failure, find_mistake
 from labs.exercises.rules import Undecided
 from labs.exercises.storms import STORM
+from labs.exercises.verdicts import Progress
 from labs.models import Run
 from labs.replay import challenges
 from labs.runs import recordings
@@ -24,6 +28,7 @@ from labs.sandbox.student.programs import Interrupted, Module, Source
 from lessons.questions.programs import NOT_STORABLE
 
 TIME_FACTOR_MAX = 4  # to stay well below the time limit of the worker's task
+PROGRESS_S = 0.3
 
 
 class Checkpoint(Struct, frozen=True):
@@ -56,17 +61,47 @@ def explain_failure(submission: Submission, source: Source, text: str) -> str:
     return explain_go_failure(text, submission.source) if isinstance(source, Module) else text
 
 
+@dataclass
+class ProgressWriter:
+    """Stores the first step of each test and phase, and of the others as many as a page shows."""
+
+    submission: Submission
+    checkpoint: Checkpoint
+    stage: tuple[str, str] = ("", "")
+    due_at: float = 0
+
+    def write(self, step: Progress) -> None:
+        if (step.phase, step.test) == self.stage and time.monotonic() < self.due_at:
+            return
+        self.stage, self.due_at = (step.phase, step.test), time.monotonic() + PROGRESS_S
+        kept = {"checkpoint": to_builtins(self.checkpoint)}
+        self.submission.while_open.update(progress=storable(to_builtins(step)) | kept)
+
+
+def list_results(submission: Submission) -> list[dict[str, Any]]:
+    """The tests of a running submission, in the form that its verdict will have them. They run in
+    order, and the judge stops at the first failure, so those before the current one have passed.
+    """
+    tests, progress = registry.find(submission.slug).tests, submission.progress
+    names = [test.name for test in tests]
+    if progress.get("test") not in names:
+        return []
+    passed = names.index(progress["test"])
+    outcomes = ["holds"] * passed + ["violated" if progress.get("failure") else "running"]
+    return [
+        {"title": test.title, "outcome": outcome, "seeds": test.seeds}
+        for test, outcome in zip(tests, chain(outcomes, repeat("not run")), strict=False)
+    ]
+
+
 def run_tests(submission: Submission) -> dict[str, Any]:
     """The counterexample of a mark is not recorded: the student could watch it before release."""
     exercise, source = registry.find(submission.slug), modules.load_program(submission)
     checkpoint = read_checkpoint(submission)
-    kept = {"checkpoint": to_builtins(checkpoint)}
     found = judge(
         exercise,
         source,
-        progress=lambda step: submission.while_open.update(
-            progress=storable(to_builtins(step)) | kept
-        ),
+        progress=ProgressWriter(submission, checkpoint).write,
         cancelled=lambda: not submission.while_open.exists(),
         first_seed=submission.first_seed,
         search_time_factor=checkpoint.time_factor,

@@ -19,15 +19,18 @@ OPEN = (State.WAITING, State.RUNNING)
 class JudgeRequest(models.Model):
     """A request for a verdict. While it is open, it has a job in the queue under its primary key.
 
-    A subclass adds the columns `user`, `item` and `kind`.
+    A subclass adds the columns `user`, `item` and `kind`. Requests with the same `digest` get the
+    same verdict, and one without a digest is always judged.
     """
 
     job_kind: ClassVar[str]
+    reusable: ClassVar[models.Q]  # matches the rows whose verdict another run would only repeat
     objects: ClassVar[models.Manager[Self]]
 
     state = models.CharField(max_length=9, choices=State.choices, default=State.WAITING)
     progress = models.JSONField(default=dict)  # text, done, total
     verdict = models.JSONField(default=dict)
+    digest = models.CharField(max_length=32, default="", db_default="", editable=False)
     created_at = models.DateTimeField(default=timezone.now)
 
     class Meta:

@@ -1,20 +1,29 @@
-"""Asking a judge for a verdict, and cancelling the request."""
+"""Asking a judge for a verdict, and cancelling the request.
+
+The judges are deterministic, so a student who tests the same work again gets the earlier verdict
+without a run. Only their own requests are searched, so nobody learns what others have submitted.
+"""
 
 from datetime import datetime, timedelta
+from hashlib import blake2b
 from typing import Any
 
+import msgspec
 from django.contrib.auth import get_user_model
 from django.db import transaction
 from django.db.models import QuerySet
+from django.dispatch import Signal
 
 from academy.accounts.models import User
-from academy.jobs.queue import KINDS
+from academy.jobs.queue import KINDS, TURN
 from academy.judging.models import OPEN, State
 from academy.quizzes.attempts import locks
 from academy.quizzes.marking.jobs import sender_of
 from academy.quizzes.models import AttemptItem
 from academy.site.refusals import Refused
+from academy.version import VERSION
 from labs import clock
+from labs.releases import installed
 
 OPEN_PER_USER_MAX = 2
 OPEN_OF_GUESTS_MAX = 30  # together, since one person can be many guests
@@ -23,11 +32,43 @@ PER_HOUR_MAX = 120  # of one user
 MARK = "mark"
 UNCOUNTED = (MARK, "limits")  # the kinds of request that the site makes, which no limit refuses
 
+repeated = Signal()  # the receiver finishes the open `request` with the verdict of the `earlier`
+
+
+def compute_digest(*inputs: Any) -> str:
+    """Of everything that a verdict depends on. The judge's own code is added here."""
+    facts = msgspec.json.encode([VERSION, installed.digest_code(), inputs], order="deterministic")
+    return blake2b(facts, digest_size=16).hexdigest()
+
 
 def ask(request: Any) -> None:
-    """Save and enqueue a student's request. The caller holds the user. Raises Refused."""
-    check_limits(type(request), request.user)
-    enqueue(request, turns_back=request.user.is_guest)
+    """Save a student's request, and enqueue it unless its verdict is known. The caller holds the
+    user. Raises Refused.
+    """
+    model = type(request)
+    check_limits(model, request.user)
+    if earlier := find_earlier(request):
+        request.created_at = clock.now()
+        request.save()
+        repeated.send(model, request=request, earlier=earlier)
+    else:
+        enqueue(request, turns_back=request.user.is_guest + count_served(model, request.user))
+
+
+def find_earlier(request: Any) -> Any:
+    if request.verdict or not request.digest:  # with a verdict, it asks for advice
+        return None
+    same = type(request).objects.filter(user=request.user_id, digest=request.digest)
+    return same.filter(request.reusable).first()
+
+
+def count_served(model: Any, user: User) -> int:
+    """The user's requests of the last turn that were worked on and have left the queue. Without
+    them, somebody who asks again after each verdict would always look like a newcomer.
+    """
+    recent: QuerySet[Any] = model.objects.filter(user=user, created_at__gt=clock.now() - TURN)
+    ended = recent.exclude(kind__in=UNCOUNTED).exclude(state__in=OPEN)
+    return ended.exclude(progress={}, verdict={}).count()
 
 
 def enqueue(request: Any, **order: Any) -> None:

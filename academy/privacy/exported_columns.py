@@ -148,7 +148,7 @@ SHAPES: dict[str, ExportedColumns] = {
     ),
     "exercises.Submission": ExportedColumns(
         told=("slug", "kind", "test", "source", "state", "verdict", "story", "run", "created_at"),
-        left=dict.fromkeys(("id", "progress", "first_seed", "case"), OURS),
+        left=dict.fromkeys(("id", "progress", "first_seed", "case", "digest"), OURS),
     ),
     "exercises.StoredModule": ExportedColumns(
         told=("digest", "uploaded_at"), left={"id": OURS, "data": "told as `wasm_base64`"}
@@ -468,7 +468,7 @@ SHAPES: dict[str, ExportedColumns] = {
     ),
     "studio.Judgement": ExportedColumns(
         told=("kind", "drawing", "state", "verdict", "advice", "cost_dollars", "created_at"),
-        left=dict.fromkeys(("id", "progress", "conditions", "runs", "first"), OURS)
+        left=dict.fromkeys(("id", "progress", "conditions", "runs", "first", "digest"), OURS)
         | {"brief": "has the hidden days"},
     ),
 }

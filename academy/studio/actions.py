@@ -201,7 +201,7 @@ def judge(request: HttpRequest, workspace: Workspace) -> HttpResponse:
         "refusal": refusal,
         "asks_first": refusal == judgements.HALVES,
     }
-    return render(request, "studio/parts/judgement.html", page)
+    return views.show_judgement(request, page)
 
 
 @require_POST

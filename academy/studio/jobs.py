@@ -9,13 +9,13 @@ from contextlib import suppress
 from typing import Any
 
 from django.db import transaction
-from django.dispatch import Signal
+from django.dispatch import Signal, receiver
 from msgspec.structs import replace
 
 from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.judging.models import State
-from academy.judging.requests import lock_user
+from academy.judging.requests import lock_user, repeated
 from academy.quizzes.attempts.endings import ask_for_marks
 from academy.studio import passes
 from academy.studio.judgements import conditions
@@ -92,6 +92,11 @@ def hide_seeds(verdict: DesignVerdict) -> DesignVerdict:
     """Keeps only the seed of a missed run, which its student can watch."""
     days = tuple(replace(day, seed=0) if day.met else day for day in verdict.days)
     return replace(verdict, seeds=(), days=days)
+
+
+@receiver(repeated, sender=Judgement)
+def repeat_verdict(request: Judgement, earlier: Judgement, **signal: Any) -> None:
+    finish(request, earlier.verdict)
 
 
 @transaction.atomic

@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from academy.judging import requests
-from academy.judging.models import State
+from academy.judging.models import OPEN, State
 from academy.quizzes.models import AttemptItem
 from academy.site.refusals import Refused
 from academy.studio.chapters.gains import find_start_percent
@@ -53,13 +53,18 @@ def covers(judged: dict[str, Any], brief: Brief) -> bool:
 
 @transaction.atomic
 def ask(workspace: Workspace) -> None:
-    """The new judgement replaces that of an earlier drawing. Raises Refused."""
+    """The new judgement replaces that of an earlier drawing, and the same drawing keeps its place
+    in the queue. Raises Refused.
+    """
     user = require_user(workspace.user)
     requests.lock_user(user.pk)
     earlier = Judgement.objects.filter(design=workspace.design)
     work = columns(workspace.drawing, workspace.judged_brief)
+    work["digest"] = requests.compute_digest(work)
+    if earlier.filter(digest=work["digest"], state__in=OPEN, verdict={}).exists():
+        return
     work["first"] = list_doubtful(earlier.first(), workspace.judged_brief)
-    discard(earlier)
+    detach(earlier)
     requests.ask(Judgement(user=user, kind=Judgement.Kind.DESIGN, design=workspace.design, **work))
 
 
@@ -98,9 +103,14 @@ def is_current(judgement: Judgement, workspace: Workspace) -> bool:
 
 def discard(judgements: QuerySet[Judgement]) -> None:
     """Only empty rows stay, which count for the quota until `expire` deletes them."""
+    detach(judgements, verdict={})
+
+
+def detach(judgements: QuerySet[Judgement], **emptied: Any) -> None:
+    """Their verdicts stay until `expire`, for a student who returns to an earlier drawing."""
     requests.cancel(judgements)
-    empty: dict[str, Any] = {name: {} for name in ("drawing", "brief", "verdict", "advice", "runs")}
-    judgements.update(design=None, exhibit=None, **empty)
+    emptied |= {name: {} for name in ("drawing", "brief", "advice", "runs")}
+    judgements.update(design=None, exhibit=None, **emptied)
 
 
 def expire() -> None:

@@ -87,6 +87,7 @@ class Judgement(Drawn, JudgeRequest):
     """
 
     job_kind = "designs"
+    reusable = Q(verdict__has_key="mark_percent")
 
     class Kind(models.TextChoices):
         DESIGN = "design"

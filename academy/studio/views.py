@@ -170,7 +170,10 @@ def judgement_context(workspace: Workspace) -> dict[str, Any]:
 @in_workspace
 def judgement(request: HttpRequest, workspace: Workspace) -> HttpResponse:
     """The place in the queue, the progress or the verdict. It asks again while there is none."""
-    page = judgement_context(workspace)
+    return show_judgement(request, judgement_context(workspace))
+
+
+def show_judgement(request: HttpRequest, page: dict[str, Any]) -> HttpResponse:
     response = render(request, "studio/parts/judgement.html", page)
     return (
         assignments.announce_result(response)

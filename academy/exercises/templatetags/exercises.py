@@ -13,6 +13,7 @@ from pygments.lexers import DiffLexer, PythonLexer
 
 from academy.exercises import versions
 from academy.exercises.models import Submission
+from academy.exercises.verdicts import list_results
 from academy.judging.models import State
 from academy.quizzes.models import Attempt, RegradeRun
 from labs.exercises.definition import counted
@@ -23,6 +24,7 @@ from labs.queries import compile_once, take_first
 LEXERS = {"python": PythonLexer(), "diff": DiffLexer()}
 
 register = template.Library()
+register.simple_tag(list_results)
 register.filter("history", versions.history)
 
 

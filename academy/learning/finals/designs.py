@@ -23,7 +23,7 @@ def find_judgement(summary: Summary) -> Judgement | FirstPass | None:
     user = require_user(summary.path.user)
     released = mastery.find_released(user)
     is_released = Q(kind=Judgement.Kind.MARK, item__attempt__in=released)
-    is_practice = Q(kind=Judgement.Kind.DESIGN, item=None)
+    is_practice = Q(kind=Judgement.Kind.DESIGN, item=None) & ~Q(brief={})  # not replaced
     accepted = Judgement.objects.filter(
         is_practice | is_released, user=user, verdict__met=True
     ).exclude(brief__slug=pools.SLUG)  # a report can be shared, and such a design cannot

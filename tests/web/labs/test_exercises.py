@@ -1,10 +1,12 @@
 """The track: pages, versions, the queue and verdicts. The code runs in real jails."""
 
 import json
+import re
 from dataclasses import replace
 
 import pytest
 from django.core.cache import cache
+from django.db import transaction
 from django.test import Client
 from django.utils.html import escape
 
@@ -186,6 +188,64 @@ def test_the_site_tries_again_when_it_runs_out_of_time(student, monkeypatch, tes
     assert Submission.objects.get().verdict["outcome"] == "violated"
 
 
+@pytest.mark.parametrize(
+    ("source", "test"),
+    [(RIGHT, ""), (WRONG, ""), (RIGHT, ECHO.tests[0].name), ("if", "")],
+    ids=["passed", "failed", "one run", "syntax error"],
+)
+def test_the_same_code_gets_its_verdict_again_without_a_run(student, source, test):
+    judged(student, source, test=test)
+    save(student, "# other code", run="")
+    Achievement.objects.all().delete()
+    save(student, source, run=test)
+    assert not worker.work("sandbox")
+    again, _, first = Submission.objects.values("state", "verdict", "story", "run")
+    assert again == first
+    assert Achievement.objects.exists() == (first["verdict"]["outcome"] == "holds")
+
+
+def test_a_verdict_is_repeated_only_where_a_run_would_give_it(student, as_user, bob, monkeypatch):
+    judged(student, WRONG)
+    first = Submission.objects.get()
+
+    def is_run(client=student, source=WRONG, test=""):
+        with transaction.atomic():
+            page = client.get(save(client, source, run=test)["result"]).text
+            transaction.set_rollback(True)
+        return "in the queue" in page
+
+    assert not is_run()
+    assert is_run(as_user(bob)) and is_run(source=f"{WRONG} ") and is_run(test=ECHO.tests[0].name)
+    with monkeypatch.context() as patch:
+        patch.setattr("labs.releases.installed.digest_code", lambda: "other tests")
+        assert is_run()
+    by_chance = {"counterexample": first.verdict["counterexample"] | {"repeatable": False}}
+    for change in (by_chance, {"outcome": "unknown"}):
+        Submission.objects.update(verdict=first.verdict | change)
+        assert is_run()
+    Submission.objects.update(verdict=first.verdict, run=None)
+    assert is_run(), "its recording is gone"
+
+
+def test_each_test_is_shown_as_it_passes(student, monkeypatch):
+    tests = tuple(replace(ECHO.tests[0], name=name, seeds=1) for name in "abc")
+    monkeypatch.setitem(vars(ECHO), "tests", tests)
+    address, seen = save(student, RIGHT, run="")["result"], []
+    write = verdicts.ProgressWriter.write
+
+    def write_and_look(writer, step):
+        write(writer, step)
+        seen.append(tuple(re.findall(r'<td data-outcome="([^"]+)"', student.get(address).text)))
+
+    monkeypatch.setattr(verdicts.ProgressWriter, "write", write_and_look)
+    assert worker.work("sandbox")
+    assert seen == [
+        ("running", "not run", "not run"),
+        ("holds", "running", "not run"),
+        ("holds", "holds", "running"),
+    ]
+
+
 def test_strangers_get_nothing_of_a_students_work(student, client, as_user, bob):
     judged(student, WRONG + "# mine", test=ECHO.tests[0].name)
     one = Submission.objects.get()
@@ -212,6 +272,14 @@ def test_one_student_neither_fills_the_queue_nor_holds_up_others(student, as_use
     )
     student.post(f"{mine[0]}cancel/")
     assert "Position 1 in" in other.get(theirs).text
+
+
+def test_a_first_try_passes_a_student_who_has_just_had_a_verdict(student, as_user, bob):
+    judged(student, "if")
+    again, other = save(student, "a", run="")["result"], as_user(bob)
+    theirs = save(other, "b", run="")["result"]
+    assert save(other, "b", run="")["result"] == theirs, "a second click keeps the place"
+    assert "Position 1 in" in other.get(theirs).text and "Position 2 in" in student.get(again).text
 
 
 @pytest.mark.parametrize(

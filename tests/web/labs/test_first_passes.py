@@ -19,6 +19,7 @@ PASSED = {"mark_percent": 100, "met": True}
 
 
 def decide(client, url, verdict):
+    Judgement.objects.update(digest="")  # so that one drawing can get different verdicts
     client.post(f"{url}judge/")
     jobs.finish(Judgement.objects.get(state="waiting"), verdict)
 

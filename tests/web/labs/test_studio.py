@@ -18,7 +18,7 @@ from academy.jobs.models import Job
 from academy.quiz_management import graded_items
 from academy.runtime.log_masking import masked
 from academy.studio import drafts, estimates, files, jobs, judgements, passes, urls
-from academy.studio.models import Design, Exhibit, Judgement
+from academy.studio.models import Design, Exhibit, FirstPass, Judgement
 from labs.catalog.studio import LAB
 from labs.catalog.studio.design import plain
 from labs.engine import testing
@@ -265,6 +265,36 @@ def test_the_judge_works_in_turns_and_tells_days_and_costs(hers, monkeypatch):
     assert set(Judgement.objects.get().verdict["measured"]) == set(estimates.UNITS)
     send(hers, f"{url}save/", design=STRONG, revision=1)
     assert "You changed" in hers.get(f"{url}judgement/").text and "You changed" not in page
+
+
+def test_the_same_drawing_gets_its_verdict_again_without_a_run(hers, alice, lesson_source):
+    url = drawn(hers)
+    hers.post(f"{url}judge/")
+    first = Judgement.objects.get()
+    hers.post(f"{url}judge/")
+    assert Judgement.objects.get() == first, "a second click keeps the place"
+    jobs.finish(first, EARLIER_VERDICT | {"mark_percent": 100, "met": True})
+    Job.objects.all().delete()
+    FirstPass.objects.all().delete()
+    send(hers, f"{url}save/", design=WEAK, revision=1)
+    assert "in the queue" in hers.post(f"{url}judge/").text
+    send(hers, f"{url}save/", design=STRONG, revision=2)
+    again = hers.post(f"{url}judge/")
+    assert "<b>100 %</b>" in again.text and "result" in again.headers["HX-Trigger"]
+    assert not Job.objects.exists() and passes.find(alice, SLUG).drawing == STRONG
+    revisions.take_file(lesson_source(extra=quiz_of(QUESTION.replace("times: 20", "times: 21"))))
+    assert "in the queue" in hers.post(f"{url}judge/").text
+
+
+def test_a_first_design_passes_a_student_who_has_just_had_a_verdict(hers, as_user, bob):
+    url, his = drawn(hers), as_user(bob)
+    hers.post(f"{url}judge/")
+    jobs.finish(Judgement.objects.get(), EARLIER_VERDICT)
+    Job.objects.all().delete()
+    send(hers, f"{url}save/", design=WEAK, revision=1)
+    hers.post(f"{url}judge/")
+    assert "Position 1 in" in his.post(f"{drawn(his)}judge/").text
+    assert "Position 2 in" in hers.get(f"{url}judgement/").text
 
 
 @pytest.mark.full
