@@ -442,7 +442,7 @@ def test_only_its_maker_names_an_exhibit(gallery, hers, as_user, person, alice, 
 def test_what_failed_last_is_played_first_and_shown_at_once(hers, monkeypatch):
     url = drawn(hers, WEAK)
     hers.post(f"{url}judge/")
-    Judgement.objects.update(state="done", verdict=EARLIER_VERDICT)
+    Judgement.objects.update(state="done", verdict=EARLIER_VERDICT, digest="another drawing")
     Job.objects.all().delete()
     monkeypatch.setattr(jobs, "TURN_S", 0)
     hers.post(f"{url}judge/")
