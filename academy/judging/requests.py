@@ -103,12 +103,17 @@ def verdict_for_mark(
 ) -> dict[str, Any] | None:
     """The newest verdict on the item's final answer among the `earlier` requests made after
     `since`. None while the judge is at work. If there is no such request, one is made of `fields`.
+    Only a first marking, which has no `since`, may take the verdict of the student's own test.
     """
     locks.lock(item.attempt_id)
     own = earlier.filter(kind=MARK, item=item)
     if newest := (own.filter(created_at__gte=since) if since else own).first():
         return None if newest.is_open else newest.verdict
     request = earlier.model(kind=MARK, item=item, user_id=item.attempt.user_id, **fields)
+    if not since and (tested := find_earlier(request)):
+        request.state, request.verdict, request.created_at = State.DONE, tested.verdict, clock.now()
+        request.save()
+        return tested.verdict
     enqueue(request, sender=sender_of(item.attempt))
     return None
 

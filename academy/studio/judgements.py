@@ -128,7 +128,8 @@ def verdict_for_mark(
     brief = brief_of(question, item.dealt)
     work = columns(drawing, brief)
     earlier = Judgement.objects.filter(conditions=work["conditions"])
-    verdict = requests.verdict_for_mark(item, earlier, since, **work)
+    digest = requests.compute_digest(work)
+    verdict = requests.verdict_for_mark(item, earlier, since, digest=digest, **work)
     if verdict and (start_percent := find_start_percent(brief, item)):
         return verdict | {"start_percent": start_percent}
     return verdict

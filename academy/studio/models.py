@@ -87,7 +87,7 @@ class Judgement(Drawn, JudgeRequest):
     """
 
     job_kind = "designs"
-    reusable = Q(verdict__has_key="mark_percent")
+    reusable = Q(kind="design", verdict__has_key="mark_percent")  # the others explain no miss
 
     class Kind(models.TextChoices):
         DESIGN = "design"

@@ -332,7 +332,8 @@ def test_an_exam_in_a_room_tests_what_it_marks_and_leaves_assignments_alone(
     hers.post(f"/attempts/{item.attempt_id}/submit/", fields)  # from the device in the room
     for queue in ("grading", "default", "grading"):
         work_off(queue)
-    assert judged == [read_brief(item)] * 2
+    assert judged == [read_brief(item)], "the mark reuses the verdict of the test"
+    assert marks.graded([item.attempt])[item.attempt_id][0].grade.fraction == Decimal("0.3")
     his = as_user(bob)
     assert not his.get(begin(his, schedule)[1]).context["workspace"].why_limited
 
