@@ -1,8 +1,8 @@
 """`python -m tests.bench_judge REVISION`: the CPU time of a student's verdict, beside a revision's.
 
-For each brief, one design passes and another misses the brief's new scenario. The times are those
-of both whole verdicts, and that until the student sees the first missed scenario, whose ratio
-is to the revision's whole failing verdict.
+For three briefs and the shop's last chapter, one design passes and another misses the new scenario.
+The times are those of both whole verdicts, and that until the student sees the first missed
+scenario, whose ratio is to the revision's whole failing verdict.
 """
 
 import inspect
@@ -24,6 +24,7 @@ def measure():
     sys.path.insert(0, str(Path.cwd()))
     from labs.catalog.studio.brief import Brief
     from labs.catalog.studio.design import read, read_design
+    from labs.studio import shop
     from labs.studio.judge import judge
 
     def time_verdict(design, brief, new):
@@ -39,11 +40,16 @@ def measure():
         return verdict.met, round(whole_s, 2), round(min([whole_s, *misses_s]), 2)
 
     cases = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
+    trials = [
+        (read(case["brief"], Brief), case["new"], case["design"], earlier["design"])
+        for earlier, case in pairwise(cases)
+    ]
+    last = shop.list_chapters()[-1]
+    designs = shop.read_solution(last.slug).design, shop.make_start(last)
     times = {}
-    for earlier, case in pairwise(cases):
-        brief = read(case["brief"], Brief)
-        passes, pass_s, _ = time_verdict(case["design"], brief, case["new"])
-        is_met, fail_s, first_miss_s = time_verdict(earlier["design"], brief, case["new"])
+    for brief, new, passing, failing in (*trials, (last, last.chapter.trouble, *designs)):
+        passes, pass_s, _ = time_verdict(passing, brief, new)
+        is_met, fail_s, first_miss_s = time_verdict(failing, brief, new)
         assert passes and not is_met
         times[brief.slug] = {"pass_s": pass_s, "fail_s": fail_s, "first_miss_s": first_miss_s}
     return times

@@ -70,6 +70,13 @@ class Flows:
         self.counts.clear()
         return totals
 
+    def discard_window(self) -> int:
+        """Like `close_window`, for a run that records nothing. Returns the number of links."""
+        links = len(self.counts.keys() | {link for link, bodies in self.sent.items() if bodies})
+        self.sent.clear()
+        self.counts.clear()
+        return links
+
     def forget(self, id: str) -> None:
         """This node has left the run."""
         self.touched.pop(id, None)

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import lru_cache, partial
 from typing import Any
 
-from labs.engine.rng import TAIL_PERMILLE, Rng, seed_of
+from labs.engine.rng import GAMMA, TAIL_PERMILLE, Rng, seed_of
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,18 +45,21 @@ class Link:
         "cut",
         "delays_us",
         "duplicate_ppm",
+        "fixed",
         "free_at_us",
         "jitter_us",
         "latency_us",
         "loss_ppm",
         "nominal",
         "rng",
+        "skipped",
         "spec",
     )
 
     def __init__(self, spec: LinkSpec, seed: int) -> None:
         self.spec = spec
         self.rng = Rng(seed)
+        self.skipped = 0  # random numbers that were not needed, and that `rng` has yet to pass
         self.free_at_us = 0  # when the last byte queued so far has left
         self.mend()
 
@@ -68,19 +71,36 @@ class Link:
         self.latency_us, self.jitter_us = spec.latency_us, spec.jitter_us
         self.loss_ppm, self.duplicate_ppm = spec.loss_ppm, spec.duplicate_ppm
         self.bytes_per_s = spec.bytes_per_s
-        self.delays_us = _delays_us(self.latency_us, self.jitter_us)
+        self._prepare_draws()
 
     def worsen(self, condition: dict[str, Any]) -> None:
         """Take these values instead of the configured ones."""
         for name, value in condition.items():
             setattr(self, name, value)
         self.nominal = not self.condition()
+        self._prepare_draws()
+
+    def _prepare_draws(self) -> None:
+        self._catch_up()
         self.delays_us = _delays_us(self.latency_us, self.jitter_us)
+        is_random = self.jitter_us or self.loss_ppm or self.duplicate_ppm
+        self.fixed = None if is_random else (self.latency_us, self.cut, 0)
+
+    def _catch_up(self) -> None:
+        if self.skipped:
+            self.rng.state += self.skipped * GAMMA
+            self.skipped = 0
 
     def draw(self) -> tuple[int, bool, int]:
         """(delay_us, lost, delay_us of a duplicate or 0) of the next message. One random number
         decides all three, because its bits are independent.
+
+        Shortcut: a link on which chance plays no part only counts its numbers. Drawing them makes a
+        verdict on a design take 1.1 times as long.
         """
+        if self.fixed:
+            self.skipped += 1
+            return self.fixed
         bits = self.rng.bits()
         delay_us, lost = self.delays_us[bits & 63], self.cut
         if self.loss_ppm and ((bits >> 12) & 0xFFFFF) * 1_000_000 >> 20 < self.loss_ppm:
@@ -110,10 +130,11 @@ class Link:
         return now
 
     def dump(self) -> tuple[int, int, dict[str, Any]]:
+        self._catch_up()
         return self.rng.state, self.free_at_us, {} if self.nominal else self.condition()
 
     def load(self, rng_state: int, free_at_us: int, condition: dict[str, Any]) -> None:
-        self.rng.state, self.free_at_us = rng_state, free_at_us
+        self.rng.state, self.skipped, self.free_at_us = rng_state, 0, free_at_us
         if condition:
             self.worsen(condition)
 

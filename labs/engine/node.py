@@ -88,7 +88,7 @@ class Context:
 
     def random_bits(self) -> int:
         """`random(0, 2**64 - 1)`."""
-        return self.random(0, 0xFFFFFFFFFFFFFFFF)
+        return self._process.rng.bits()
 
     def send(self, dst: str, body: Any) -> None:
         """Send a message. After a `sync()` it leaves only when the disk is done."""

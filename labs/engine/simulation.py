@@ -29,6 +29,7 @@ from bisect import insort
 from collections.abc import Mapping
 from copy import copy
 from functools import lru_cache
+from itertools import repeat
 from typing import TYPE_CHECKING, Any
 
 import msgspec
@@ -227,11 +228,14 @@ class Simulation(Outages):
 
     def fly_hidden(self, src: str, dst: str, delay_us: int, lost: bool, body: Any) -> None:
         """Put a hidden message in flight, or lose it, without recording either."""
-        assert self.flows is not None
-        if not lost and len(self.flights) < limits.MESSAGES_IN_FLIGHT_MAX:
-            seq, at_us = self.flows.hidden_id(), self.now_us + delay_us
-            self.flights[seq] = MessageEvent(seq, self.now_us, src, dst, at_us, "delivered", body)
-            self.push(at_us, DELIVER, seq)
+        flows, flights, now_us = self.flows, self.flights, self.now_us
+        assert flows is not None
+        if not lost and len(flights) < limits.MESSAGES_IN_FLIGHT_MAX:
+            flows.last_id = seq = flows.last_id - 1
+            at_us = now_us + delay_us
+            flights[seq] = MessageEvent(seq, now_us, src, dst, at_us, "delivered", body)
+            self.order = order = self.order + 1
+            insort(self.event_queue, (at_us, order, DELIVER, seq, None))
 
     def _vanish(self, src: str, dst: str, delay_us: int, fate: Any, body: Any) -> None:
         self.seq += 1
@@ -265,10 +269,13 @@ class Simulation(Outages):
 
     def _schedule(self, process: Process, timer: str, due_us: int) -> None:
         process.scheduled[timer] = due_us
-        self.push(due_us, TIMER, process.id, timer)
+        self.order = order = self.order + 1
+        insort(self.event_queue, (due_us, order, TIMER, process.id, timer))
 
     def push(self, t_us: int, what: int, subject: Any, detail: Any = None) -> None:
-        """Add an entry to the event queue. `subject` and `detail` must be plain data."""
+        """Add an entry to the event queue. `subject` and `detail` must be plain data. Timers and
+        hidden messages add theirs without this call, because they are nearly all the entries.
+        """
         self.order = order = self.order + 1
         insort(self.event_queue, (t_us, order, what, subject, detail))
 
@@ -344,12 +351,11 @@ class Simulation(Outages):
         because `events_max` events were recorded.
         """
         queue, events = self.event_queue, self.events
-        for _ in range(limits.CHUNK_STEPS_MAX):
-            if not queue or queue[0][0] >= until_us or len(events) >= events_max:
+        for _ in repeat(None, limits.CHUNK_STEPS_MAX):
+            if not queue or (t_us := queue[0][0]) >= until_us or len(events) >= events_max:
                 break
-            entry = queue.pop(0)
-            self.now_us = entry[0]
-            self.step(entry)
+            self.now_us = t_us
+            self.step(queue.pop(0))
         if queue and queue[0][0] < until_us:
             if len(events) >= events_max:
                 return False
@@ -369,7 +375,30 @@ class Simulation(Outages):
             if event is not None and event.arrives_us <= t_us:  # neither dropped nor delayed
                 self.deliver(event)
         elif what == TIMER:
-            self._timer_due(self.processes[subject], detail, t_us)
+            process = self.processes[subject]
+            if process.scheduled.get(detail) != t_us:
+                return  # an earlier entry replaced this one, or the process crashed
+            del process.scheduled[detail]
+            due_us = process.timers.get(detail)
+            if due_us is None:
+                return  # cancelled
+            if due_us > self.now_us:
+                self._schedule(process, detail, due_us)
+            else:
+                self.fire(process, detail)
+        else:
+            self._step_engine(what, subject, detail)
+
+    def _step_engine(self, what: int, subject: Any, detail: Any) -> None:
+        """Process an entry that is neither a message nor a timer."""
+        if what == FLOW and self.flows is not None:
+            self.push(self.now_us + limits.FLOW_US, FLOW, None)
+            if not self.record:
+                self.seq += self.flows.discard_window()  # as if it had emitted their events
+                return
+            for src, dst, *totals in self.flows.close_window():
+                self.emit(FlowEvent, src, dst, limits.FLOW_US, *totals)
+            self.observe_touched()
         elif what == WATCH:
             invariant = self.invariants[subject]
             self.push(self.now_us + invariant.every_us, WATCH, subject)
@@ -383,11 +412,6 @@ class Simulation(Outages):
             self.push(self.now_us + self.metrics_us, WINDOW, None)
             for name, number in self.metrics.close_window():
                 self.emit(MetricEvent, name, number, {})
-        elif what == FLOW and self.flows is not None:
-            self.push(self.now_us + limits.FLOW_US, FLOW, None)
-            for src, dst, *totals in self.flows.close_window():
-                self.emit(FlowEvent, src, dst, limits.FLOW_US, *totals)
-            self.observe_touched()
 
     def wake(self) -> None:
         for invariant in self.invariants:
@@ -409,24 +433,13 @@ class Simulation(Outages):
             except Exception as error:
                 self._failed(process, error)
             else:
-                self._handled(process)
+                if self.record:
+                    self._handled(process)
         elif process.status == DOWN or len(process.inbox) >= limits.INBOX_MAX:
             self.drop(event.seq, "down" if process.status == DOWN else "overflow")
         else:
             del self.flights[event.seq]
             process.inbox.append(("message", event))
-
-    def _timer_due(self, process: Process, timer: str, entry_us: int) -> None:
-        if process.scheduled.get(timer) != entry_us:
-            return  # an earlier entry replaced this one, or the process crashed
-        del process.scheduled[timer]
-        due_us = process.timers.get(timer)
-        if due_us is None:
-            return  # cancelled
-        if due_us > self.now_us:
-            self._schedule(process, timer, due_us)
-        else:
-            self.fire(process, timer)
 
     def fire(self, process: Process, timer: str) -> None:
         """Let a running timer expire now."""
@@ -441,7 +454,8 @@ class Simulation(Outages):
             except Exception as error:
                 self._failed(process, error)
             else:
-                self._handled(process)
+                if self.record:
+                    self._handled(process)
 
     def disk_done(self, process: Process) -> None:
         while process.syncs and process.syncs[0][0] <= self.now_us:
@@ -459,11 +473,10 @@ class Simulation(Outages):
         except Exception as error:
             self._failed(process, error)
         else:
-            self._handled(process)
+            if self.record:
+                self._handled(process)
 
     def _handled(self, process: Process) -> None:
-        if not self.record:
-            return
         if self.flows is None:
             self.observe(process)
         else:

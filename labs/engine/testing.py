@@ -274,6 +274,9 @@ class RecordingContext(Context):
     def random(self, low: int, high: int) -> int:
         return (low + high) // 2
 
+    def random_bits(self) -> int:
+        return self.random(0, 2**64 - 1)
+
     def send(self, dst: str, body: Any) -> None:
         self.sent.append((dst, body))
 

@@ -13,12 +13,11 @@ from typing import Any
 import msgspec
 
 from labs.catalog.studio.brief import Brief, Incident, Scenario
-from labs.catalog.studio.cluster import configs_of
+from labs.catalog.studio.cluster import read_configs
 from labs.catalog.studio.design import Design, plain
 from labs.catalog.studio.scenarios import turns, victims
 from labs.catalog.studio.server import StudioServerConfig
 from labs.catalog.studio.stats import ORDINARY_DAY
-from labs.catalog.studio.wiring import Wiring
 from labs.studio.scenario_run import ScenarioRun, play
 from labs.studio.verdict import Progress, ScenarioResult
 
@@ -84,4 +83,4 @@ class Trials:
 
 
 def list_configs(design: Design, brief: Brief) -> list[StudioServerConfig]:
-    return list(configs_of(Wiring(design, brief)))
+    return list(read_configs(msgspec.json.encode((design, brief))))

@@ -7,6 +7,7 @@ from labs.catalog import find
 from labs.catalog.raft.liveness import LIVENESS
 from labs.engine import flows, rng
 from labs.engine.dump import dump, load
+from labs.engine.network import Link, LinkSpec
 from labs.engine.testing import play
 
 pytestmark = pytest.mark.quick
@@ -18,6 +19,28 @@ def test_a_batch_has_the_numbers_that_are_made_one_by_one(state):
     for _ in range(3 * rng.BATCH):
         state = (state + rng.GAMMA) & rng.MASK
         assert (generator.bits(), generator.state) == (rng.mix(state), state)
+
+
+def test_a_link_without_chance_draws_the_same_once_it_gets_worse():
+    quick, plain = Link(LinkSpec(), 7), Link(LinkSpec(), 7)
+    for condition in ({}, {"cut": True}, {"jitter_us": 500}, {}, {"loss_ppm": 500_000}):
+        for link in (quick, plain):
+            link.mend()
+            link.worsen(condition)
+        plain.fixed = None
+        assert [quick.draw() for _ in range(70)] == [plain.draw() for _ in range(70)]
+    quick.mend()
+    assert quick.draw() and plain.draw() and quick.dump()[0] == plain.dump()[0]
+
+
+def test_a_discarded_window_counts_the_links_that_a_closed_one_reports():
+    closed, discarded = flows.Flows(10, 1), flows.Flows(10, 1)
+    for links in (["ab", "ab", "bc", "cd"], [], ["ab"]):
+        for one in (closed, discarded):
+            for src, dst in links:
+                one.sent[src, dst].append("hello")
+            one.forget("d")
+        assert discarded.discard_window() == len(closed.close_window()) == len({*links} - {"cd"})
 
 
 @pytest.mark.parametrize("seed", range(6))

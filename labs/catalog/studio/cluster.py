@@ -51,7 +51,7 @@ HELPERS = {"autoscaler": (Autoscaler, pricing.Price()), WITNESS: (Witness, prici
 
 
 def setup(parameters: Mapping[str, Any]) -> Setup:
-    configs = _cached_configs(msgspec.json.encode((parameters["design"], parameters["brief"])))
+    configs = read_configs(msgspec.json.encode((parameters["design"], parameters["brief"])))
     placements = {one.id: Placement(one.id, one.role, one.region, one.zone) for one in configs}
     zones: dict[str, tuple[str, ...]] = {}
     for id, _, region, zone in placements.values():
@@ -82,8 +82,8 @@ def create_node(config: StudioServerConfig) -> StudioServer:
 
 
 @lru_cache(maxsize=64)
-def _cached_configs(documents: bytes) -> tuple[StudioServerConfig, ...]:
-    """Each load of a checkpoint asks again."""
+def read_configs(documents: bytes) -> tuple[StudioServerConfig, ...]:
+    """From a design and a brief as a JSON array. The judge and each checkpoint ask again."""
     return configs_of(Wiring(*msgspec.json.decode(documents, type=tuple[Design, Brief])))
 
 

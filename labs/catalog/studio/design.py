@@ -7,7 +7,8 @@ its requests fail with a reason.
 import json
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
+from functools import cache
 from typing import Annotated, Any, Literal
 
 import msgspec
@@ -33,6 +34,7 @@ NODES_MAX = 300
 CONNECTIONS_MAX = 4_000  # pairs of servers of which one may call the other
 BYTES_MAX = 256 * 1024
 NAME = r"^[A-Za-z0-9][A-Za-z0-9_-]{0,39}\Z"
+WIRE_DEFAULTS = {setting.name: setting.default for setting in WIRE}
 
 Id = Annotated[str, Meta(pattern=NAME)]
 Title = Annotated[str, Meta(max_length=60, pattern=r"^[^\x00-\x1f\ud800-\udfff]*\Z")]
@@ -79,7 +81,7 @@ class Component(Document, frozen=True, kw_only=True):
         return self.name or self.id
 
     def __getitem__(self, name: str) -> Any:
-        return _setting(name, self.settings, self.type.settings)
+        return self.settings[name] if name in self.settings else _list_defaults(self.part)[name]
 
     def having(self, **settings: bool | int | str) -> Component:
         return msgspec.structs.replace(self, settings=self.settings | settings)
@@ -97,7 +99,7 @@ class Wire(Document, frozen=True, kw_only=True):
         _check_settings(f"the wire {self.id}", self.settings, WIRE)
 
     def __getitem__(self, name: str) -> Any:
-        return _setting(name, self.settings, WIRE)
+        return self.settings.get(name, WIRE_DEFAULTS[name])
 
 
 Components = Annotated[tuple[Component, ...], Meta(max_length=COMPONENTS_MAX)]
@@ -169,8 +171,9 @@ def check_among(what: str, value: str, known: Iterable[str]) -> None:
         raise ValueError(f"{what} is {value!r:.60}; {expected}")
 
 
-def _setting(name: str, given: Mapping[str, Any], known: tuple[Parameter, ...]) -> Any:
-    return given[name] if name in given else next(p.default for p in known if p.name == name)
+@cache
+def _list_defaults(part: str) -> dict[str, Any]:
+    return {setting.name: setting.default for setting in COMPONENT_TYPES[part].settings}
 
 
 def _check_settings(owner: str, given: Settings, known: tuple[Parameter, ...]) -> None:

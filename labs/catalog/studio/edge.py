@@ -27,22 +27,19 @@ class RateLimiter(StudioServer):
 
     memory: Memory
 
-    def limit(self) -> limiter.Limit:
-        component = self.config.component
-        return limiter.Limit(
-            rule=component["rule"], requests=component["requests"], burst=component["burst"]
-        )
-
     def on_reconfigure(self, old: StudioServerConfig, ctx: Context) -> None:
         super().on_reconfigure(old, ctx)
         if old.component.settings != self.config.component.settings:
             self.memory.levels, self.memory.admitted = {}, {}
 
     def serve(self, id: int, job: Job, ctx: Context) -> None:
+        config, levels = self.config, self.memory.levels
         item, _, user = job.request.key.partition(OF)
-        who = {"user": user, "key": item}.get(self.config.component["per"], "")
-        level = self.memory.levels.setdefault(who, limiter.Count())
-        wait_us = limiter.admit(self.limit(), level, ctx.monotonic_us)
+        per = config.component["per"]
+        who = user if per == "user" else item if per == "key" else ""
+        if who not in levels:
+            levels[who] = limiter.Count()
+        wait_us = limiter.admit(config.limit, levels[who], ctx.monotonic_us)
         if wait_us == limiter.NO:
             self.fail(id, "over the limit", ctx)
             return
@@ -61,11 +58,11 @@ class RateLimiter(StudioServer):
     def finish(self, id: int, job: Job, ctx: Context) -> None:
         who = self.memory.admitted.pop(id, None)
         if who is not None and who in self.memory.levels:
-            limiter.release(self.limit(), self.memory.levels[who])
+            limiter.release(self.config.limit, self.memory.levels[who])
         super().finish(id, job, ctx)
 
     def look(self, ctx: Context) -> None:
-        memory, limit, now_us = self.memory, self.limit(), ctx.monotonic_us
+        memory, limit, now_us = self.memory, self.config.limit, ctx.monotonic_us
         memory.levels = {
             who: level
             for who, level in memory.levels.items()

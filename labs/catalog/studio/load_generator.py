@@ -11,12 +11,11 @@ items that no cache has, and who do not wait for the answers.
 
 from typing import Any
 
-from labs.catalog.studio.brief import HOSTILE_USERS, HOURS, RATE_PER_S_MAX, Crowd, RequestKind
+from labs.catalog.studio.brief import HOSTILE_USERS, HOURS, RequestKind
 from labs.catalog.studio.meter import daily
 from labs.catalog.studio.server import OF, STALE, StudioServer, StudioServerConfig
 from labs.engine.node import Context
 from labs.engine.workload import Popularity
-from labs.parts.balancing import algorithms
 from labs.parts.clients.browsers import RESOLVE, count_round_trips
 from labs.parts.clients.users import Curve, interpolate_percent
 from labs.parts.messages import DEGRADED, FAILED, Request
@@ -95,15 +94,12 @@ class LoadGenerator(StudioServer):
         self.expect("arrive", memory.spike, ctx)
         self.expect("flood", memory.flood, ctx)
 
-    def crowd(self) -> Crowd:
-        return next(one for one in self.config.brief.users if one.region == self.config.region)
-
     def expect(self, timer: str, curve: Curve, ctx: Context) -> None:
-        config, crowd = self.config, self.crowd()
+        config = self.config
+        crowd = config.crowd
         ppm = crowd.percent(self.memory.hour) * config.component["load_percent"]
         ppm *= interpolate_percent(curve, ctx.monotonic_us)
-        ppm = min(ppm, RATE_PER_S_MAX * 10**6 // sum(one.peak_per_s for one in config.brief.users))
-        rate = crowd.peak_per_s * ppm  # in millionths of a request a second
+        rate = crowd.peak_per_s * min(ppm, config.load_ppm_max)  # in millionths of a request/s
         if crowd.think_s and timer == "arrive":  # a closed user who waits does not ask
             rate -= len(self.memory.asked) * 10**6 // crowd.think_s
         if rate > 0:
@@ -127,10 +123,8 @@ class LoadGenerator(StudioServer):
             super().on_timer(timer, ctx)
 
     def kind_at(self, turn: int) -> RequestKind:
-        """Kinds take turns by their shares, so that a short scenario has the mix of the brief."""
-        kinds = self.config.brief.requests
-        names, shares = [kind.name for kind in kinds], [kind.share for kind in kinds]
-        return self.config.kinds[algorithms.pick_weighted(names, shares, turn)]
+        mix = self.config.mix
+        return mix[turn % len(mix)]
 
     def arrive(self, ctx: Context) -> None:
         memory = self.memory
@@ -195,7 +189,7 @@ class LoadGenerator(StudioServer):
         _, began_us = self.memory.asked.pop(id)
         ctx.measure("answers_us" if outcome == "ok" else "failures_us", ctx.monotonic_us - began_us)
         ctx.complete(id, outcome, reason)
-        if self.crowd().think_s:
+        if self.config.crowd.think_s:
             self.expect("arrive", self.memory.spike, ctx)
 
     def totals(self) -> dict[str, int]:

@@ -80,13 +80,9 @@ class MajorityDatabase(Database):
     disk: Disk
     memory: Memory
 
-    def list_voters(self) -> list[str]:
-        """All but itself."""
-        return [id for id in (*self.config.group, *self.config.witnesses) if id != self.config.id]
-
     def count_needed(self) -> int:
         """How many others make a majority with it."""
-        return (len(self.list_voters()) + 1) // 2
+        return (len(self.config.voters) + 1) // 2
 
     def on_start(self, ctx: Context) -> None:
         super().on_start(ctx)
@@ -103,7 +99,7 @@ class MajorityDatabase(Database):
                 self.renew_contacts(ctx)
 
     def renew_contacts(self, ctx: Context) -> None:
-        self.memory.contacts = dict.fromkeys(self.list_voters(), ctx.monotonic_us)
+        self.memory.contacts = dict.fromkeys(self.config.voters, ctx.monotonic_us)
 
     def measure_lag_us(self, now_us: int) -> int:
         silent_us = 0 if self.disk.leader else now_us - self.memory.heard_us
@@ -113,7 +109,7 @@ class MajorityDatabase(Database):
         self.check_lease(ctx)
         if type(body) not in HANDLERS:
             super().on_message(src, body, ctx)
-        elif src in self.list_voters():
+        elif src in self.config.voters:
             HANDLERS[type(body)](self, src, body, ctx)
 
     def on_timer(self, timer: str, ctx: Context) -> None:
@@ -148,7 +144,7 @@ class MajorityDatabase(Database):
         disk, now_us, contacts = self.disk, ctx.monotonic_us, self.memory.contacts
         heard = [id for id in self.others() if now_us - contacts.get(id, -SILENCE_US) < SILENCE_US]
         position = Log(disk.log.writes) if len(heard) < self.count_needed() else None
-        for voter in self.list_voters():
+        for voter in self.config.voters:
             log = position if voter in self.config.witnesses else disk.log
             ctx.send(voter, Append(trace, disk.term, log, now_us))
 
@@ -162,7 +158,7 @@ class MajorityDatabase(Database):
             self.acknowledge_majority(ctx)
 
     def acknowledge_majority(self, ctx: Context) -> None:
-        others = (self.memory.lengths.get(id, 0) for id in self.list_voters())
+        others = (self.memory.lengths.get(id, 0) for id in self.config.voters)
         lengths = [self.disk.log.length, *sorted(others, reverse=True)]
         self.acknowledge(lengths[self.count_needed()], ctx)
 
@@ -200,7 +196,7 @@ class MajorityDatabase(Database):
         disk.leader = ""
         ctx.set_timer("elect", CAMPAIGN_US)
         request = RequestVote(disk.term + 1, disk.log_term, disk.log.length, ctx.monotonic_us)
-        for voter in self.list_voters():
+        for voter in self.config.voters:
             ctx.send(voter, request)
         self.count_votes(ctx)
 

@@ -29,13 +29,13 @@ class Meter(msgspec.Struct, frozen=True, array_like=True):
     held_us: int = 0
 
     def plus(self, counts: dict[str, int]) -> Meter:
-        sums = {name: getattr(self, name) + count for name, count in counts.items()}
+        sums = {name: getattr(self, name) + count for name, count in counts.items() if count}
         return msgspec.structs.replace(self, **sums)
 
 
 def daily(amount: int, looks: int, brief: Brief) -> int:
     """What so many requests or bytes in so many looks come to in a real day of the whole system."""
-    return amount * brief.requests_each() * DAY_US // (max(1, looks) * LOOK_US)
+    return amount and amount * brief.requests_each() * DAY_US // ((looks or 1) * LOOK_US)
 
 
 def month_bill(
@@ -49,6 +49,8 @@ def month_bill(
         price.byte_picodollars * meter.sent_bytes,
         pricing.FUNCTION_SECOND_NANODOLLARS * meter.held_us // 1000 // brief.sample,
     )
-    month = [daily(one, meter.looks, brief) * pricing.MONTH_HOURS // HOURS for one in picodollars]
+    looks = meter.looks  # most items are zero
+    month = [one and daily(one, looks, brief) * pricing.MONTH_HOURS // HOURS for one in picodollars]
     month.append(price.stored_byte_picodollars * stored_bytes)
-    return {item: (one + 10**12 // 2) // 10**12 for item, one in zip(ITEMS, month, strict=True)}
+    dollars = [one and (one + 10**12 // 2) // 10**12 for one in month]
+    return dict(zip(ITEMS, dollars, strict=True))

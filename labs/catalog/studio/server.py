@@ -16,12 +16,13 @@ if all servers on its own have just failed.
 The meter is on disk, so that a crash does not erase the bill.
 """
 
+from functools import cached_property
 from typing import Any
 
 import msgspec
 
 from labs.catalog.studio import design
-from labs.catalog.studio.brief import HOURS, Brief, RequestKind
+from labs.catalog.studio.brief import HOURS, RATE_PER_S_MAX, Brief, Crowd, RequestKind
 from labs.catalog.studio.meter import LOOKS_PER_S, Meter, daily, month_bill
 from labs.catalog.studio.palette import PROXIES
 from labs.engine.node import Context
@@ -29,8 +30,9 @@ from labs.engine.rng import seed_of
 from labs.parts.balancing import algorithms
 from labs.parts.balancing.algorithms import Backend
 from labs.parts.calls.rpc_client import FOREVER_US, GIVE_UP, TRY_AGAIN, Call, Pending, Target
-from labs.parts.messages import FAILED, Probe, ProbeReply, Request
+from labs.parts.messages import FAILED, Probe, ProbeReply, Reply, Request
 from labs.parts.pricing import GATEWAY_MACHINES, Price
+from labs.parts.rate_limits.limiter import Limit
 from labs.parts.servers.server import LOOK_US, NO_JOB, Job, Server, ServerConfig
 
 OF = " of "  # a key names an item and a user: "k7 of u123"
@@ -62,7 +64,7 @@ class Diagnostics(msgspec.Struct):
     unsent: dict[int, int] = {}  # calls that a breaker or a bulkhead refused, likewise
 
 
-class StudioServerConfig(ServerConfig, frozen=True, kw_only=True):
+class StudioServerConfig(ServerConfig, frozen=True, kw_only=True, dict=True):
     """The dicts are by the name of a task. `ways` has indexes of calls in tiers, the best first.
     `group`: the servers of its shard or fleet, without the `witnesses` that vote in that shard.
     """
@@ -86,6 +88,39 @@ class StudioServerConfig(ServerConfig, frozen=True, kw_only=True):
     keys_max: int = 0
     lookups: dict[str, int] = {}  # the call to a cache that is asked first (cache-aside)
     relayed: dict[str, str] = {}  # the jobs that a write takes to the outbox
+
+    # What follows from these fields, and is needed for each request.
+
+    @cached_property
+    def crowd(self) -> Crowd:
+        return next(one for one in self.brief.users if one.region == self.region)
+
+    @cached_property
+    def load_ppm_max(self) -> int:
+        """Of the peak, so that all users together stay within `RATE_PER_S_MAX`."""
+        return RATE_PER_S_MAX * 10**6 // sum(one.peak_per_s for one in self.brief.users)
+
+    @cached_property
+    def mix(self) -> tuple[RequestKind, ...]:
+        """One cycle in which the kinds take turns by their shares, so that a short scenario has the
+        mix of the brief.
+        """
+        kinds = self.brief.requests
+        names, shares = [kind.name for kind in kinds], [kind.share for kind in kinds]
+        turns = range(sum(shares))
+        return tuple(self.kinds[algorithms.pick_weighted(names, shares, turn)] for turn in turns)
+
+    @cached_property
+    def limit(self) -> Limit:
+        component = self.component
+        return Limit(
+            rule=component["rule"], requests=component["requests"], burst=component["burst"]
+        )
+
+    @cached_property
+    def voters(self) -> tuple[str, ...]:
+        """Of its shard, without itself."""
+        return tuple(id for id in (*self.group, *self.witnesses) if id != self.id)
 
 
 class StudioServer(Server):
@@ -132,55 +167,62 @@ class StudioServer(Server):
                 self.fail(job, "wire removed", ctx)
 
     def on_message(self, src: str, body: Any, ctx: Context) -> None:
-        if type(body) is Probe:
+        kind = type(body)
+        if kind is Request:
+            self.on_request(src, body, ctx)
+        elif kind is Reply:
+            self.on_reply(body, ctx)
+        elif kind is Probe:
             ctx.send(src, ProbeReply(self.is_healthy(ctx)))
-        elif type(body) is ProbeReply:
+        elif kind is ProbeReply:
             self.memory.silent.pop(src, None)
             self.mark(src, body.healthy)
-        else:
-            super().on_message(src, body, ctx)
 
     # Work
 
     def worked(self, worker: str, ctx: Context) -> None:
-        id = self.memory.station.busy[worker]
-        job, diagnostics = self.memory.jobs[id], self.memory.diagnostics
+        memory, config, failing_percent = self.memory, self.config, self.disk.failing_percent
+        id = memory.station.busy[worker]
+        job, diagnostics = memory.jobs[id], memory.diagnostics
         worked_us = ctx.monotonic_us - job.came_us - job.waited_us
-        diagnostics.longest_wait_us = max(diagnostics.longest_wait_us, job.waited_us)
-        diagnostics.longest_work_us = max(diagnostics.longest_work_us, worked_us)
-        if not self.config.holds:
+        if job.waited_us > diagnostics.longest_wait_us:
+            diagnostics.longest_wait_us = job.waited_us
+        if worked_us > diagnostics.longest_work_us:
+            diagnostics.longest_work_us = worked_us
+        if not config.holds:
             job.worker = ""
             self.free(worker, ctx)
-        if self.disk.failing_percent and ctx.random(1, 100) <= self.disk.failing_percent:
+        if failing_percent and ctx.random(1, 100) <= failing_percent:
             self.fail(id, "error", ctx)
-        elif job.request.kind in self.config.steps:
+        elif job.request.kind in config.steps:
             self.serve(id, job, ctx)
         else:
             self.fail(id, "no route", ctx)
 
     def free(self, worker: str, ctx: Context) -> None:
-        if worker in self.config.workers:
+        station = self.memory.station
+        if station.queue and worker in self.config.workers:
             super().free(worker, ctx)
-        else:  # the machine became smaller
+        else:  # nothing waits, or the machine became smaller
             self.count_busy(ctx.monotonic_us)
-            del self.memory.station.busy[worker]
+            del station.busy[worker]
 
     def serve(self, id: int, job: Job, ctx: Context) -> None:
         """What this type of server does with a task once its worker is done."""
         self.go_on(id, job, ctx)
 
     def go_on(self, id: int, job: Job, ctx: Context) -> None:
-        request = job.request
+        request, stage = job.request, job.stage
         steps = self.config.steps.get(request.kind)
         if steps is None:
             self.fail(id, "no route", ctx)
-        elif job.stage >= len(steps):
+        elif stage >= len(steps):
             self.finish(id, job, ctx)
         else:
-            if steps[job.stage] != request.kind:
-                key = request.key + self.config.relayed.get(steps[job.stage], "")
-                request = msgspec.structs.replace(request, kind=steps[job.stage], key=key)
-            job.stage, job.open = job.stage + 1, 1
+            if (step := steps[stage]) != request.kind:
+                key = request.key + self.config.relayed.get(step, "")
+                request = msgspec.structs.replace(request, kind=step, key=key)
+            job.stage, job.open = stage + 1, 1
             self.pass_on(id, request, job.came_us + (request.left_us or FOREVER_US), ctx)
 
     def fail(self, id: int, reason: str, ctx: Context) -> None:
@@ -207,8 +249,9 @@ class StudioServer(Server):
             self.fail(id, f"no route for {request.kind}", ctx)
 
     def choose(self, task: str, ctx: Context, failed: int | None = None) -> int:
-        tiers, now_us = self.config.ways[task], ctx.monotonic_us
+        tiers = self.config.ways[task]
         if len(tiers) > 1 or len(tiers[0]) > 1:
+            now_us = ctx.monotonic_us
             for tier in tiers:
                 if healthy := [one for one in tier if one != failed and self.reaches(one, now_us)]:
                     return healthy[ctx.random(0, len(healthy) - 1)]
@@ -232,7 +275,10 @@ class StudioServer(Server):
 
     def reaches(self, index: int, now_us: int) -> bool:
         backends = self.memory.targets[index].backends
-        return any(backends[server].is_well(now_us) for server in self.calls()[index].servers)
+        for server in self.calls()[index].servers:  # noqa: SIM110 - `any` takes twice as long
+            if backends[server].is_well(now_us):
+                return True
+        return False
 
     def route(self, call: Call, target: Target, pending: Pending, now_us: int, ctx: Context) -> str:
         route, backends, servers = self.config.routes[pending.call], target.backends, call.servers

@@ -81,7 +81,7 @@ class RpcClient(Node):
     def take_dropped(self) -> str:
         """Return the count and main reason of the drops since the last call, or ""."""
         dropped, self.memory.dropped = self.memory.dropped, {}
-        reason = max(dropped, key=dropped.__getitem__, default="")
+        reason = max(dropped, key=dropped.__getitem__) if dropped else ""
         return reason and f"{dropped[reason]} {reason}"
 
     def on_start(self, ctx: Context) -> None:

@@ -335,7 +335,8 @@ class Server(RpcClient):
     def count_busy(self, now_us: int) -> None:
         """Bring `busy_us` up to date. Call it before a worker is taken or released."""
         memory = self.memory
-        memory.busy_us += (now_us - memory.counted_us) * len(memory.station.busy)
+        if busy := memory.station.busy:
+            memory.busy_us += (now_us - memory.counted_us) * len(busy)
         memory.counted_us = now_us
 
     def close_window(self, now_us: int) -> None:

@@ -27,17 +27,13 @@ LN_STEPS = tuple((low, high - low) for low, high in pairwise(LN))
 SLOW_PERMILLE, QUICK_PERMILLE = 5_500, 500
 
 
-def _minus_ln_permille(number: int) -> int:
-    """Return -ln(number / 2**32), for a number from 1 to 2**32."""
+def draw_exponential_permille(ctx: Context) -> int:
+    """Draw an exponentially distributed share of the mean: -ln(u) for a random u of 32 bits."""
+    number = (ctx.random_bits() >> 32) + 1  # u * 2**32
     shift = 33 - number.bit_length()
     number <<= shift  # 2**32 * (1 + fraction)
     low, rise = LN_STEPS[(number >> 26) - 64]
     return (shift * LN_2 - low - (rise * (number & 0x3FFFFFF) >> 26)) // 1000
-
-
-def draw_exponential_permille(ctx: Context) -> int:
-    """Draw an exponentially distributed share of the mean: -ln(u) for a random u of 32 bits."""
-    return _minus_ln_permille((ctx.random_bits() >> 32) + 1)
 
 
 def draw_long_tail_permille(ctx: Context) -> int:
