@@ -29,6 +29,7 @@ from labs.exercises.definition import Exercise
 from labs.exercises.history import History, history_of
 from labs.exercises.rules import Finding, Rule, Undecided
 from labs.exercises.storms import StormDetector
+from labs.sandbox.student.jail_pool import JailPool
 from labs.sandbox.student.limits import WORK_MAX
 from labs.sandbox.student.node import StudentNode
 from labs.sandbox.student.programs import Interrupted, Source, TransientFailure
@@ -89,8 +90,9 @@ class CaseRun:
         time_limit: TimeLimit | None = None,
         *,
         watching: bool = False,
+        pool: JailPool | None = None,
     ) -> None:
-        self.exercise, self.case, self.watching = exercise, case, watching
+        self.exercise, self.case, self.watching, self.pool = exercise, case, watching, pool
         self.time_limit = time_limit or TimeLimit(RUN_S_MAX)
         self.last_us = case.last_us
         work_max = WORK_MAX * (1 + self.last_us // WORK_SPAN_US)
@@ -116,11 +118,14 @@ class CaseRun:
         nodes = [node for node in self.nodes if isinstance(node, StudentNode)]
         try:
             for node in nodes:
+                node.pool = self.pool
                 node.prepare()
             yield nodes
         finally:
             for node in nodes:
                 node.kill()
+            if self.pool:
+                self.pool.end_run()
 
     def chunks(self) -> Iterator[Chunk]:
         run, commands = Run(self.simulation), commands_of(self.case.script())

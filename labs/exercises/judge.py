@@ -9,14 +9,18 @@ The judge works in three phases:
 3. Repeat. The smallest case runs once more with the monitors on, as the player will show it. This
    gives the moment of the violation and the events that the verdict points at.
 
+The runs of one test share their jails, and so do the shrinker's (`JailPool`). The last run has new
+ones, as in the player. If it does not repeat the failure, the judge starts again without sharing.
+
 Only the search decides the outcome, and the shrinker's budget is counted in runs and inputs. Time
 limits merely protect a worker. A search that reaches one is unknown and `transient`, and can be
 resumed. If a later phase reaches one, the counterexample is larger or less detailed.
 """
 
 from collections.abc import Callable, Sequence
-from contextlib import suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import dataclass
+from functools import partial
 from hashlib import blake2b
 from itertools import count
 from math import ceil, inf
@@ -41,6 +45,7 @@ from labs.exercises.verdicts import (
     SyntaxErrorReport,
     TestResult,
 )
+from labs.sandbox.student.jail_pool import JailPool
 from labs.sandbox.student.programs import (
     Interrupted,
     Module,
@@ -76,11 +81,13 @@ def judge(
     transient verdict, give its `seeds` as `passed_runs`.
     """
     search_s_max = TESTING_S_MAX * search_time_factor
-    judging = _Judge(
-        exercise, source, progress, cancelled, first_seed, timed, search_s_max, passed_runs
+    create_judge = partial(
+        _Judge, exercise, source, progress, cancelled, first_seed, timed, search_s_max, passed_runs
     )
     with reusing(source):
-        verdict = judging.verdict()
+        verdict = create_judge(JailPool).verdict()
+        if (found := verdict.counterexample) and not found.repeatable and isinstance(source, str):
+            verdict = create_judge(nullcontext).verdict()
     return replace(add_mistake(exercise, source, verdict), first_seed=first_seed)
 
 
@@ -128,6 +135,7 @@ class _Judge:
     timed: bool
     search_s_max: float
     passed_runs: int
+    open_pool: Callable[[], AbstractContextManager[JailPool | None]]
 
     def __post_init__(self) -> None:
         self.results = tuple(
@@ -150,7 +158,8 @@ class _Judge:
         self.time_limit = self._limit(self.search_s_max)
         for test, result in zip(self.exercise.tests, self.results, strict=True):
             try:
-                violation = self._search(test, result)
+                with self.open_pool() as pool:
+                    violation = self._search(test, result, pool)
             except (Interrupted, Undecided) as error:
                 result.outcome = "unknown"
                 return self._give_up(error)
@@ -158,7 +167,9 @@ class _Judge:
                 return invalid
             result.outcome = "violated" if violation else "holds"
             if violation:
-                found = self._repeat(self._shrink(test, violation))
+                with self.open_pool() as pool:
+                    smallest = self._shrink(test, violation, pool)
+                found = self._repeat(smallest)
                 return replace(self._say(result, found.text), counterexample=found)
         runs = "the test run" if self.seeds == 1 else f"all {self.seeds} test runs"
         verdict = self._say(result, f"Passed {runs}.")
@@ -190,7 +201,9 @@ class _Judge:
             outcome=last.outcome, text=text, seeds=self.seeds, tests=self.results
         )
 
-    def _search(self, test: Test, result: TestResult) -> RuleViolation | None:
+    def _search(
+        self, test: Test, result: TestResult, pool: JailPool | None
+    ) -> RuleViolation | None:
         total = sum(one.seeds for one in self.exercise.tests)
         for number in range(test.seeds):
             if self.seeds < self.passed_runs and not test.measured:
@@ -201,7 +214,7 @@ class _Judge:
                 Progress(phase="testing", test=test.name, done=self.seeds, total=total, text=text)
             )
             case = draw_case(test, number, self.source, self.first_seed + self.seeds)
-            run = CaseRun(self.exercise, self.source, case, self.time_limit)
+            run = CaseRun(self.exercise, self.source, case, self.time_limit, pool=pool)
             if violation := run.violation():
                 return violation
             result.seeds += 1
@@ -209,7 +222,9 @@ class _Judge:
                 self.measured.append(run.history)
         return None
 
-    def _shrink(self, test: Test, violation: RuleViolation) -> Counterexample:
+    def _shrink(
+        self, test: Test, violation: RuleViolation, pool: JailPool | None
+    ) -> Counterexample:
         time_limit, tries = self._limit(SHRINKING_S_MAX, SHRINKING_INPUTS_MAX), count()
         # An exception's own words wait for the verdict, which explains them first.
         rule = violation.rule
@@ -223,7 +238,7 @@ class _Judge:
             )
             self.progress(replace(step, failure=failure))
             with suppress(Undecided):
-                return CaseRun(self.exercise, self.source, case, time_limit).violation()
+                return CaseRun(self.exercise, self.source, case, time_limit, pool=pool).violation()
             return None
 
         shrinker = Shrinker(violation, attempt, self.exercise.fewest_nodes)

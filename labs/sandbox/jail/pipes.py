@@ -51,6 +51,9 @@ class Pipes:
             self._handlers[descriptor]()
         return bool(ready)
 
+    def reset_counts(self) -> None:
+        self._output_bytes = self._stderr_bytes = 0
+
     def close(self) -> None:
         if not self.events.closed:
             self._keep(self.stderr.read(READ_BYTES) or b"")

@@ -85,6 +85,10 @@ class Session:
         """For selectors: readable when a pipe needs a `poll`."""
         return self._pipes.events.fileno()
 
+    def reset_output_counts(self) -> None:
+        """The limits on standard output and standard error count from now."""
+        self._pipes.reset_counts()
+
     def stop(self) -> None:
         self._await_guard()  # until then, a stopped process could outlive its host
         self._process.send_signal(signal.SIGSTOP)

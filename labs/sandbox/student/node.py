@@ -1,8 +1,9 @@
 """The node of the engine that stands for a student's process.
 
 The process lives as long as the node's memory: when the engine takes the memory away, the process
-is killed. A trusted program can also be dumped and loaded. Its memory is the journal of its inputs,
-and a new program that is given them again arrives at the same state.
+is killed, or kept for a later run (`jail_pool`). A trusted program can also be dumped and loaded.
+Its memory is the journal of its inputs, and a new program that is given them again arrives at the
+same state.
 """
 
 from contextlib import suppress
@@ -13,6 +14,7 @@ import msgspec
 
 from labs.engine.node import Context, Node
 from labs.sandbox.student import limits, programs
+from labs.sandbox.student.jail_pool import JailPool
 from labs.sandbox.student.library.messages import explain_missing_node
 from labs.sandbox.student.library.source_files import name_line
 from labs.sandbox.student.messages import Message, message
@@ -66,6 +68,7 @@ class StudentNode(Node):
     config: StudentConfig
     program: Program | None = None
     trace: Trace | None = None  # only in the run that explains a failure
+    pool: JailPool | None = None  # only in the judge's search
     skipped_us = 0  # by fast-forwards; both of its clocks are this far ahead
 
     @property
@@ -172,7 +175,7 @@ class StudentNode(Node):
         if self.program is None and self.trace and isinstance(self.config.source, str):
             self.program = Traced(self.config.source, self.trace)
         if self.program is None:
-            self.program = programs.start(self.config.source)
+            self.program = programs.start(self.config.source, self.pool)
             for line in self.memory.journal:
                 self.program.exchange(line)
         return self.program

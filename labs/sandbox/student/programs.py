@@ -13,6 +13,7 @@ from pathlib import Path
 from labs.engine.errors import DefinitionError
 from labs.sandbox.jail import Jail, JailError, Overloaded, Unavailable, keeping_fork_servers
 from labs.sandbox.student import limits
+from labs.sandbox.student.jail_pool import JailPool
 from labs.sandbox.student.library.runtime import Runtime
 from labs.sandbox.student.protocol import Crash, sanitized
 from labs.sandbox.student.wasm.module import Module, await_ready, receive_answer
@@ -70,41 +71,55 @@ class InProcess:
         pass
 
 
+def assign_blame(error: JailError) -> TransientFailure | Crash:
+    """The end of a jail is either the machine's fault or the node's."""
+    if isinstance(error, Unavailable | Overloaded):
+        return TransientFailure(str(error))
+    return Crash(sanitized(str(error), 300))
+
+
 @contextmanager
 def assigning_blame() -> Iterator[None]:
-    """The end of a jail is either the machine's fault or the node's."""
     try:
         yield
-    except (Unavailable, Overloaded) as error:
-        raise TransientFailure(str(error)) from error
     except JailError as error:
-        raise Crash(sanitized(str(error), 300)) from error
+        raise assign_blame(error) from error
 
 
 class Jailed:
-    def __init__(self, source: str) -> None:
+    """One life of a Python source. With a pool, its jail may have served an earlier run."""
+
+    def __init__(self, source: str, pool: JailPool | None = None) -> None:
         data = source.encode(errors="replace")
         if len(data) > limits.SOURCE_BYTES_MAX:
             raise Crash(f"Its source has more than {limits.SOURCE_BYTES_MAX} bytes.")
         self.text = data.decode("utf-8-sig").replace("\r\n", "\n").replace("\r", "\n")
+        self.pool, used = pool, pool and pool.take()
+        self.is_idle = False  # the jail has answered all that it was asked
         with assigning_blame():
-            self.jail = self.open_jail()
-        self.processor_s = 0.0  # until the last `check_time`
+            self.jail = used or self.open_jail()
+        self.began_processor_s = used.processor_s() if used else 0.0
+        self.processor_s = self.began_processor_s  # at the last `check_time`
 
     def open_jail(self) -> Jail:
         return Jail(f"{LIBRARY}.guest", modules=(LIBRARY,), preload=PRELOAD, limits=limits.JAIL)
 
     def exchange(self, line: bytes) -> bytes:
-        with assigning_blame():
+        self.is_idle = False
+        try:
             self.jail.send_line(line)
-            return self.jail.receive_line()
+            answer = self.jail.receive_line()
+        except JailError as error:
+            raise assign_blame(error) from error
+        self.is_idle = True
+        return answer
 
     def check_time(self) -> None:
         """After each step that ended well. Raises TransientFailure."""
         before_s, self.processor_s = self.processor_s, self.jail.processor_s()
         if self.processor_s - before_s > limits.STEP_PROCESSOR_S:
             excess = f"{limits.STEP_PROCESSOR_S:g} s for one message or timer"
-        elif self.processor_s > limits.LIFE_PROCESSOR_S:
+        elif self.processor_s - self.began_processor_s > limits.LIFE_PROCESSOR_S:
             excess = f"{limits.LIFE_PROCESSOR_S:g} s in one run"
         else:
             return
@@ -113,7 +128,10 @@ class Jailed:
         )
 
     def kill(self) -> None:
-        self.jail.kill()
+        if self.pool and self.is_idle:
+            self.pool.give_back(self.jail)
+        else:
+            self.jail.kill()
 
 
 class Instance:
@@ -156,7 +174,7 @@ def reusing(source: Source) -> Iterator[None]:
         yield
 
 
-def start(source: Source) -> Program:
+def start(source: Source, pool: JailPool | None = None) -> Program:
     if isinstance(source, Module):
         return Instance(source)
-    return InProcess(source) if isinstance(source, Trusted) else Jailed(source)
+    return InProcess(source) if isinstance(source, Trusted) else Jailed(source, pool)

@@ -11,9 +11,13 @@ import sys
 import time
 import warnings
 
+from labs.sandbox.student.library.clean_up import lend, restoring_interpreter
+from labs.sandbox.student.library.messages import Error, Message
+from labs.sandbox.student.library.node import Node
 from labs.sandbox.student.library.runtime import Runtime
 
 ENDLESS_LOOP_S = 3  # the jail's own limit is higher, and cannot name the line
+FIRST_STEP = b"[1,"
 
 
 class EndlessLoop(BaseException):
@@ -28,49 +32,74 @@ def refuse_sleep(_: float) -> None:
     raise RuntimeError("Time is simulated. Use node.after(ms, function) or await node.sleep(ms).")
 
 
-def simulate(runtime: Runtime) -> None:
-    class Seeded(_random.Random):
-        def seed(self, seed: object = None, /) -> None:
-            super().seed(runtime.random_bits(64) if seed is None else seed)
+class Guest:
+    """Serves one life after another. Each begins with step 1."""
 
-    vars(_random).update(Random=Seeded)  # the base of `random`, if the node imports it
-    sys.modules.pop("random", None)
-    vars(os).update(urandom=lambda size: runtime.random_bits(8 * size).to_bytes(size))
-    vars(time).update(
-        time=lambda: runtime.now_us / 1e6,
-        time_ns=lambda: runtime.now_us * 1000,
-        monotonic=lambda: runtime.monotonic_us / 1e6,
-        monotonic_ns=lambda: runtime.monotonic_us * 1000,
-        sleep=refuse_sleep,
-    )
-    vars(time).update(perf_counter=time.monotonic, perf_counter_ns=time.monotonic_ns)
+    runtime: Runtime
+
+    def __init__(self) -> None:
+        self.inputs, self.answers = sys.stdin.buffer, sys.stdout.buffer
+        self.simulate_time_and_chance()
+        self.watch_coroutines()
+        signal.signal(signal.SIGPROF, interrupt)
+
+    def simulate_time_and_chance(self) -> None:
+        def draw_bits(count: int) -> int:
+            return self.runtime.random_bits(count)
+
+        class Seeded(_random.Random):
+            def seed(self, seed: object = None, /) -> None:
+                super().seed(draw_bits(64) if seed is None else seed)
+
+        vars(_random).update(Random=Seeded)  # the base of `random`, if the node imports it
+        sys.modules.pop("random", None)
+        vars(os).update(urandom=lambda size: draw_bits(8 * size).to_bytes(size))
+        vars(time).update(
+            time=lambda: self.runtime.now_us / 1e6,
+            time_ns=lambda: self.runtime.now_us * 1000,
+            monotonic=lambda: self.runtime.monotonic_us / 1e6,
+            monotonic_ns=lambda: self.runtime.monotonic_us * 1000,
+            sleep=refuse_sleep,
+        )
+        vars(time).update(perf_counter=time.monotonic, perf_counter_ns=time.monotonic_ns)
+
+    def watch_coroutines(self) -> None:
+        """Python warns of a call of an async function whose result is dropped."""
+        show = warnings.showwarning
+
+        def showwarning(message: object, kind: type, file: str, line: int, *rest: object) -> None:
+            show(message, kind, file, line, *rest)  # type: ignore[arg-type]
+            if str(message).endswith("was never awaited"):
+                name = str(message).split("'")[1]
+                advice = "Put await before the call, or pass it to node.spawn."
+                hint = f"The async function {name} was called and never ran. {advice}"
+                self.runtime.hints[hint] = None
+
+        vars(warnings).update(showwarning=showwarning)
+
+    def serve_life(self, runtime: Runtime, line: bytes) -> bytes:
+        """Answers this line and those that follow. Returns the first line of the next life."""
+        self.runtime = runtime
+        sys.stdin, sys.stdout, sys.stderr = io.StringIO(), runtime.output, runtime.output
+        for shared in (Node, Message, Error):
+            lend(shared)
+        while True:
+            signal.setitimer(signal.ITIMER_PROF, ENDLESS_LOOP_S)
+            self.answers.write(runtime.step(line) + b"\n")
+            self.answers.flush()
+            line = self.inputs.readline()
+            if not line or line.startswith(FIRST_STEP):
+                self.runtime = Runtime()  # the node is garbage now
+                return line
 
 
-def watch_coroutines(runtime: Runtime) -> None:
-    """Python warns of a call of an async function whose result is dropped."""
-    show = warnings.showwarning
-
-    def showwarning(message: object, kind: type, file: str, line: int, *rest: object) -> None:
-        show(message, kind, file, line, *rest)  # type: ignore[arg-type]
-        if str(message).endswith("was never awaited"):
-            name = str(message).split("'")[1]
-            advice = "Put await before the call, or pass it to node.spawn."
-            runtime.hints[f"The async function {name} was called and never ran. {advice}"] = None
-
-    vars(warnings).update(showwarning=showwarning)
-
-
-def main(runtime: Runtime) -> None:
-    inputs, answers = sys.stdin.buffer, sys.stdout.buffer
-    sys.stdin, sys.stdout, sys.stderr = io.StringIO(), runtime.output, runtime.output
-    simulate(runtime)
-    watch_coroutines(runtime)
-    signal.signal(signal.SIGPROF, interrupt)
-    for line in inputs:
-        signal.setitimer(signal.ITIMER_PROF, ENDLESS_LOOP_S)
-        answers.write(runtime.step(line) + b"\n")
-        answers.flush()
+def main(runtime_type: type[Runtime]) -> None:
+    guest = Guest()
+    line = guest.inputs.readline()
+    while line:
+        with restoring_interpreter():
+            line = guest.serve_life(runtime_type(lend), line)
 
 
 if __name__ == "__main__":
-    main(Runtime())
+    main(Runtime)

@@ -73,7 +73,8 @@ class Timer:
 class Runtime:
     """One life of one node."""
 
-    def __init__(self) -> None:
+    def __init__(self, lend: Callable[[ModuleType], ModuleType] = lambda module: module) -> None:
+        self.lend = lend  # sees each module that the source imports
         self.source = self.id = ""
         self.compiled = False
         self.now_us = self.monotonic_us = self.msg_id = 0
@@ -142,7 +143,7 @@ class Runtime:
 
         def find(name: str, *args: Any, **named: Any) -> ModuleType:
             given = {"cluster": cluster, "asyncio": without_asyncio}
-            return given.get(name) or __import__(name, *args, **named)
+            return given.get(name) or self.lend(__import__(name, *args, **named))
 
         # Builtins of its own, since trusted nodes share one interpreter.
         own = vars(builtins) | {"__import__": find, "print": partial(print, file=self.output)}

@@ -13,7 +13,8 @@ from labs.sandbox.student.library.variables import NAMES_MAX, Reader
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from types import FrameType
+    from collections.abc import Callable
+    from types import FrameType, ModuleType
     from typing import Any
 
     from labs.sandbox.student.library.variables import Variable
@@ -36,8 +37,8 @@ def find_place() -> tuple[int, int]:
 
 
 class TracedRuntime(Runtime):
-    def __init__(self) -> None:
-        super().__init__()
+    def __init__(self, lend: Callable[[ModuleType], ModuleType]) -> None:
+        super().__init__(lend)
         self.namespaces: dict[str, dict[str, Any]] = {}  # of the node's modules, by name
         self.variables: dict[str, Variable] = {}
         self.lines: dict[int, None] = {}  # in the order of their last runs
@@ -97,4 +98,4 @@ class TracedRuntime(Runtime):
 
 
 if __name__ == "__main__":
-    guest.main(TracedRuntime())
+    guest.main(TracedRuntime)
