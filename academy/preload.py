@@ -10,11 +10,17 @@ from django.utils.module_loading import import_string
 
 from academy import preload_worker
 from academy.celery import load_labs
+from academy.runtime import struct_types
 lazy from academy.site.health import known_migrations
 lazy from lessons.routes.steps import load_cards
 
 MODULES = (
+    "academy.accounts.websocket_user",
+    "academy.monitoring.alerts.watcher",
     "academy.urls",
+    "academy.web.handler",
+    "academy.web.page_queue",
+    "academy.web.static_server",
     "academy.web.websocket_deflate",
     "channels.auth",
     "channels.routing",
@@ -35,3 +41,4 @@ def load() -> None:
     reverse("account_login")  # which compiles the patterns of all addresses
     load_cards()
     load_labs()
+    struct_types.analyse_all()

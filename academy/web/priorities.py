@@ -9,8 +9,9 @@ import uuid
 from dataclasses import dataclass
 from typing import Any
 
-from django.conf import settings
-from django.http import parse_cookie
+# The launcher needs only `REPLY_S_MAX`, and would hold 10 MB of Django for as long as it runs.
+lazy from django.conf import settings
+lazy from django.http import parse_cookie
 
 
 @dataclass(frozen=True, slots=True)
