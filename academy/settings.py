@@ -585,7 +585,8 @@ UNFOLD = {
 }
 
 # The line at the end of a request says the same, with its status.
-DJANGO_STRUCTLOG_STATUS_START_LOG_LEVEL = logging.DEBUG
+DJANGO_STRUCTLOG_REQUEST_STARTED_LOG_LEVEL = logging.DEBUG
+DJANGO_STRUCTLOG_IP_LOGGING_ENABLED = False  # it believes any header: see `site.request_log`
 LOGGING_CONFIG = "academy.site.logs.configure"
 LOGGING = logs.logging_of(env.str("LOG_LEVEL", "INFO"))
 DEFAULT_EXCEPTION_REPORTER_FILTER = "academy.site.debug.Masked"

@@ -1,4 +1,4 @@
-"""What the log says about requests that were refused, and about those that failed."""
+"""What the log says about requests."""
 
 import logging
 import sys
@@ -9,6 +9,17 @@ from django.urls import reverse
 from academy.site.refusal_log import Quiet
 
 pytestmark = pytest.mark.django_db
+
+
+@pytest.mark.parametrize(("proxies", "address"), [(0, "127.0.0.1"), (1, "192.0.2.7")])
+def test_a_request_is_one_line_with_an_address_that_a_visitor_cannot_forge(
+    client, settings, caplog, proxies, address
+):
+    settings.ALLAUTH_TRUSTED_PROXY_COUNT = proxies
+    with caplog.at_level(logging.INFO):
+        client.get("/healthz", headers={"X-Forwarded-For": "203.0.113.9, 192.0.2.7"})
+    [line] = caplog.messages
+    assert line.startswith("request_finished code=200") and f" ip={address}" in line
 
 
 def test_a_refusal_is_one_line_without_a_traceback(client, django_user_model, caplog):
