@@ -1,4 +1,4 @@
-"""What the customers of a run see, once the shop has had time to recover from its fault."""
+"""Measures what customers see in a run, once the shop has had time to recover from the fault."""
 
 from collections import Counter
 from collections.abc import Mapping
@@ -15,7 +15,7 @@ from labs.engine.simulation import Simulation
 SETTLING_S, COUNTED_S = 4, 5
 FROM_US = FAULT_US + SETTLING_S * 10**6
 UNTIL_US = FROM_US + COUNTED_S * 10**6
-FEW, MANY = 0.05, 0.2  # a share between them is unclear
+FEW, MANY = 0.05, 0.2  # a share of requests between these two gives no clear outcome
 FINE, SLOW, FAIL = "are fine", "are slow", "fail"
 LOST, TWICE = "are sometimes confirmed but lost", "are sometimes charged twice"
 FATES = (FINE, SLOW, FAIL, LOST, TWICE)
@@ -31,14 +31,16 @@ class Outcome(NamedTuple):
 
 
 def combine_fates(fates: Mapping[str, str], harm: str) -> Outcome:
-    """Raises Unclear if two answers would both be true."""
+    """Lost or duplicate orders are the `harm`. Raises Unclear if orders also fail or are slow,
+    because two answers would then be correct.
+    """
     if harm and fates[ORDER] != FINE:
         raise Unclear("The orders suffer in two ways.")
     return Outcome(fates[PAGE], harm or fates[ORDER])
 
 
 class TallyingSimulation(Simulation):
-    """Counts every request. The events of a run have only a sample of them."""
+    """Counts how every request ends, because a run's events cover only a sample of requests."""
 
     __slots__ = ("tallies",)
     tallies: dict[str, Counter[str]]
@@ -54,7 +56,7 @@ class TallyingSimulation(Simulation):
 def simulate(
     lab: Lab, parameters: Mapping[str, Any], fault: ScriptEntry, seed: int
 ) -> TallyingSimulation:
-    """Runs until every request that counts has ended."""
+    """Injects the fault, and runs until all requests of the measured period have ended."""
     simulation = TallyingSimulation(lab, parameters, seed, record=False)
     simulation.tallies = {kind: Counter() for kind in KINDS}
     simulation.start()
@@ -71,7 +73,9 @@ def simulate(
 def observe(
     lab: Lab, parameters: Mapping[str, Any], fault: ScriptEntry, seed: int
 ) -> tuple[Outcome, str]:
-    """The outcome of a run, and a sentence with its counts. Raises Unclear."""
+    """Runs the shop, and returns the outcome with a sentence that counts the failed and slow
+    requests. Raises Unclear.
+    """
     simulation = simulate(lab, parameters, fault, seed)
     tallies, harm = simulation.tallies, Harm.measure(simulation)
     fates = {kind: find_fate(tally) for kind, tally in tallies.items()}

@@ -62,7 +62,7 @@ LEADER_READS = Change(
 NO_QUEUE = Change(
     "payment",
     {"queued": "direct"},
-    "Queue and Workers are removed. Shop calls Payment itself, with the same timeout.",
+    "Queue, Workers and any outbox are removed. Shop calls Payment itself, with the same timeout.",
 )
 NO_KEY = Change("has_key", OFF, "Orders no longer carry an idempotency key.")
 NO_OUTBOX = Change("has_outbox", OFF, "The outbox is turned off.", QUEUED)
