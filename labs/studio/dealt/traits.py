@@ -84,4 +84,8 @@ class Traits(NamedTuple):
 
 
 ALL_TRAITS = tuple(Traits(*values) for values in product(*VALUES.values()))
-DEALT_TRAITS = tuple(one for one in ALL_TRAITS if one.surge != "none" or one.is_easy)
+# It calls for every costly move but the cache, so turning everything on almost fits its budget.
+NEEDS_EVERYTHING = Traits("fresh", "later", "required", "overseas", "bots", "zone")
+DEALT_TRAITS = tuple(
+    one for one in ALL_TRAITS if (one.surge != "none" or one.is_easy) and one != NEEDS_EVERYTHING
+)
