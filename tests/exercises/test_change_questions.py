@@ -11,6 +11,9 @@ from labs.exercises.changes import guest, pools, search
 from labs.exercises.changes.evidence import collect_steps
 from labs.exercises.story.text import list_lines
 from labs.sandbox.student.library.source_files import join_files
+from lessons.item_bank.dealing import deal_question
+from lessons.item_bank.homework_questions import parse_change_question
+from lessons.questions.changes import read_change
 
 COUNTER = registry.find("counter")
 OWN = pools.find_alternative(COUNTER).text
@@ -95,6 +98,12 @@ def test_the_pools_are_about_todays_programs_and_practice_never_shows_that_for_m
     stories = (repr(asked.story) for asked in pools.load_pool(slug, for_marks=True))
     assert not any(re.search(r"[Ll]ine \d", story) for story in stories)
     assert len(set(map(guest.digest_shape, listings.values()))) == 2
+
+
+@pytest.mark.quick
+def test_a_deal_outside_an_exam_shows_the_reference():
+    dealt = deal_question(parse_change_question("counter"), "1")
+    assert read_change(dealt).listing == guest.make_listing(COUNTER.reference.text)
 
 
 @pytest.mark.full

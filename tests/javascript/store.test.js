@@ -38,6 +38,15 @@ test("after a rewind, old chunks are refused and new ones are taken", () => {
   assert.deepEqual([store.byIndex(1).revision, store.byIndex(3).revision], [0, 1]);
 });
 
+test("a rewind takes the marks of the old chunks off the timeline", () => {
+  const store = fillStore(0);
+  store.markOf = (/** @type {{ t_us: number }} */ event) => event.t_us;
+  for (const index of [1, 2, 3]) store.add(makeChunk(index));
+  assert.deepEqual(store.allMarks(), [5, 15, 25]);
+  store.rewind(REWIND);
+  assert.deepEqual(store.allMarks(), [5]);
+});
+
 test("a rewind that arrives twice loses nothing", () => {
   const store = fillStore(2);
   store.rewind(REWIND);

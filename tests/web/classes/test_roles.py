@@ -215,6 +215,12 @@ def test_an_instructor_of_a_class_who_loses_the_role_manages_it_no_more(
     assert client.get(f"/classes/{school.pk}/roster.csv").status_code == 200
 
 
+def test_an_instructor_does_not_manage_a_class_in_which_they_assist(school, instructor):
+    assert list(access.managed_by(instructor)) == [school]
+    Membership.objects.filter(user=instructor).update(role=Role.ASSISTANT)
+    assert not access.managed_by(instructor) and not access.students_of(instructor)
+
+
 def test_nobody_becomes_instructor_of_a_class_who_is_none_of_the_site(clients, school, alice):
     enrolment = Membership.objects.get(user=alice)
     page = clients["instructor"].post(

@@ -164,6 +164,12 @@ def test_an_assignment_becomes_homework_and_its_mark_is_the_best_so_far(
     assert read_mark(homework, alice) == 100
 
 
+def test_a_dealt_brief_stays_an_exam_with_its_limit_of_attempts(school):
+    exam = grade(school, task_quizzes.publish_quiz(task_quizzes.DEALT), attempts_max=2)
+    upgrade({exam: {}})
+    assert (exam.is_homework, exam.attempts_max) == (False, 2)
+
+
 def test_a_class_gets_the_days_that_it_lacks_from_its_plan(school, taught):
     dated = taught(name="Dated", closes_on=date(2040, 6, 1))
     for one in (school, dated):
