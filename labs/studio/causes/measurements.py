@@ -1,4 +1,7 @@
-"""What a failed run showed. These sentences stand in for a cause, so none of them may blame."""
+"""Describes what was measured in a failed run.
+
+The judge reports this when it cannot prove a cause, so the sentences must not suggest one.
+"""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -9,7 +12,7 @@ from labs.studio.causes.evidence import BUSY_PERCENT, Evidence
 
 
 def describe_measurements(run: Evidence) -> str:
-    """Never empty."""
+    """Always returns at least one sentence, even if nothing stood out."""
     sentences = [*_describe_losses(run), *_describe_load(run), *_describe_timeouts(run)]
     if run.result.p99_ms > run.limit_ms:
         sentences.append(find_longest_delay(run).text)

@@ -1,7 +1,7 @@
 // @ts-check
-// The desk: a board beside the column with its task and its scenarios. Test asks the judge, and plays
-// a scenario on the drawing meanwhile. A chapter's trouble plays first, and its task appears when
-// that has ended.
+// The design page: the board, and next to it a column with the task and the scenarios. The Test
+// button requests a verdict and plays a scenario on the board while the judge works. A chapter opens
+// by playing its failure scenario, and shows the task afterwards.
 
 import { setText } from "../../player/dom.js";
 import { partOf } from "../../studio/parts.js";
@@ -30,21 +30,21 @@ const estimate = byId("estimate") && new Estimate(byId("estimate"), reportUnsave
 const isCalm = desk.classList.contains("framed");
 const [opening, choice = ""] = location.hash.split("=");
 let predicted = decodeURIComponent(choice);
-/** @type {ScenarioResult[]} Of the verdict on the design as it is. */
+/** @type {ScenarioResult[]} From the latest verdict. Empty once the design has been edited. */
 let results = [];
-let trouble = work.dataset.trouble || "ordinary"; // what a test plays
+let trouble = work.dataset.trouble || "ordinary"; // the scenario that Test plays
 const chosen = new Set(); // the sections that the student has opened or closed
 let playing = "";
-let isAwaited = false; // the verdict of a test
+let isAwaited = false; // whether a test is waiting for its verdict
 
 /**
- * Once there is a verdict, it plays the run that the verdict describes.
+ * Plays a scenario. If there is a verdict, this replays the same run that the judge used.
  * @param {string} scenario
  * @param {{seed?: number, turn?: number}} [run]
  */
 async function play(scenario, run = results.find(({ name }) => name === scenario)) {
   await customElements.whenDefined("studio-board");
-  await board.play(scenario, run).catch(() => {}); // the board says why
+  await board.play(scenario, run).catch(() => {}); // the board shows the error
 }
 
 function markPlaying(scenario = playing) {
@@ -54,7 +54,7 @@ function markPlaying(scenario = playing) {
 }
 
 /**
- * Folds the sections that allow it until the scenarios are in view, and then shows this part.
+ * Collapses optional sections until the scenarios fit on screen, then scrolls `part` into view.
  * @param {Element | null} [part]
  */
 function makeRoom(part) {
@@ -67,13 +67,16 @@ function makeRoom(part) {
   part?.scrollIntoView({ block: "nearest" });
 }
 
-/** Where not all rows fit, the unfolded one is in view. */
+/** Scrolls to the scenarios. If they do not all fit, the expanded one stays visible. */
 function showRows() {
   makeRoom(judgement.querySelector(".design-days"));
   judgement.querySelector(".design-miss:has([open])")?.scrollIntoView({ block: "nearest" });
 }
 
-/** Leaves the keyboard with a student who has gone on drawing. @param {HTMLElement} part */
+/**
+ * Shows a section and focuses its heading, unless the student is editing something on the board.
+ * @param {HTMLElement} part
+ */
 function present(part) {
   makeRoom(part);
   if (board.editor?.selection.length) return;
@@ -125,7 +128,7 @@ function showPrediction() {
   predicted = "";
 }
 
-/** The next test plays what is still missed. */
+/** Chooses a scenario that still fails for the next test to play. */
 function chooseTrouble() {
   const missed = results.filter(({ met }) => !met).map(({ name }) => name);
   const isOpen = (/** @type {string} */ name) =>
@@ -133,14 +136,14 @@ function chooseTrouble() {
   if (!missed.includes(trouble)) trouble = missed.find(isOpen) ?? trouble;
 }
 
-/** A failed test must not end on a scenario that the design survives. */
+/** After a failed test, switches to a failing scenario if the board shows one that passes. */
 function playMiss() {
   const missed = results.filter(({ met }) => !met).map(({ name }) => name);
   if (!missed.length || missed.includes(board.board?.stage?.scenario?.name ?? "")) return;
   play(missed.includes(trouble) ? trouble : missed[0]);
 }
 
-/** Follows the element #judgement, which htmx replaces. */
+/** Updates the page from #judgement, whenever htmx has replaced its content. */
 async function showJudgement() {
   setText(byId("announcement"), judgement.querySelector("h3")?.textContent ?? "");
   /** @type {Verdict} */
@@ -176,9 +179,9 @@ board.addEventListener("play-started", (event) =>
   markPlaying(/** @type {CustomEvent} */ (event).detail.scenario),
 );
 board.addEventListener("play-ended", () => {
-  if (board.board?.stage?.isPlaying) return; // another run has stopped this one
+  if (board.board?.stage?.isPlaying) return; // a newer run has interrupted this one
   markPlaying("");
-  if (!work.hidden && passed?.hidden !== false) showRows(); // a phone's sheet is back
+  if (!work.hidden && passed?.hidden !== false) showRows(); // on a phone, the sheet reappears now
 });
 board.addEventListener("run-measured", (event) =>
   estimate?.showRun(/** @type {CustomEvent} */ (event).detail),

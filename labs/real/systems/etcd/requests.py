@@ -36,7 +36,7 @@ class Request:
 
     @property
     def subject(self) -> str:
-        """What a sentence about the request calls its keys."""
+        """The key or range of keys, as it is named in log messages."""
         if "range_end" not in self.fields:
             return self.key
         return f"a range of keys from {self.key}" if self.key else "all keys"
