@@ -17,6 +17,7 @@ const GAP = 8; // between two texts on one line
 const TAG_LINE = /\S.{0,27}(?= |$)|\S+/g; // whole words, as many as fit below a box
 const WIRE_FONT = "550 11.5px";
 const WIRE_LINE = 13;
+const LABEL_WIDTH = 1.4 * BOX.w; // a third line would hide the arrow between two rows
 const FAILING_SHARE = 0.1; // of its calls, from which a wire is drawn as failing
 const SHRUNK_MIN = 0.72; // a long text gets smaller before it is cut
 const ruler = document.createElement("canvas").getContext("2d");
@@ -236,8 +237,21 @@ function joinWithin(phrases, font, room) {
   return joined.findLast((words, i) => !i || widthOf(words, font) <= room) ?? "";
 }
 
-/** At most `most` lines, broken between phrases if possible. Words that are left over are cut. */
+/**
+ * At most `most` lines. Phrases that do not fit are counted at the end, and never cut.
+ * @param {string[]} phrases
+ * @param {number} room
+ * @param {number} most
+ */
 function wrap(phrases, room, most) {
+  let lines = breakLines(phrases, room);
+  for (let shown = phrases.length - 1; lines.length > most && shown; shown--)
+    lines = breakLines([...phrases.slice(0, shown), `${phrases.length - shown}\u00a0more`], room);
+  return lines;
+}
+
+/** Breaks between phrases if possible. @param {string[]} phrases @param {number} room */
+function breakLines(phrases, room) {
   const pieces = phrases.flatMap((phrase, i) => {
     const words = i < phrases.length - 1 ? `${phrase},` : phrase;
     return widthOf(words, WIRE_FONT) <= room ? words : words.split(/ (?!ms\b|%)/);
@@ -245,11 +259,10 @@ function wrap(phrases, room, most) {
   const lines = [];
   for (const piece of pieces) {
     const longer = `${lines.at(-1)} ${piece}`;
-    const goesOn = lines.length === most || (lines.length && widthOf(longer, WIRE_FONT) <= room);
-    if (goesOn) lines[lines.length - 1] = longer;
+    if (lines.length && widthOf(longer, WIRE_FONT) <= room) lines[lines.length - 1] = longer;
     else lines.push(piece);
   }
-  return lines.map((line) => fitted(line.replace(/,$/, ""), WIRE_FONT, room));
+  return lines.map((line) => line.replace(/,$/, ""));
 }
 
 export class WireShape {
@@ -279,7 +292,7 @@ export class WireShape {
 
 /** The lines of a wire's label, and their rectangle around its place. `side`: see `listLabelPlaces`. */
 export function layOutLabel(phrases, side) {
-  const lines = side === "above" ? wrap(phrases, 66, 6) : wrap(phrases, BOX.w, 2);
+  const lines = side === "above" ? wrap(phrases, 66, 7) : wrap(phrases, LABEL_WIDTH, 2);
   const w = Math.max(18, ...lines.map((line) => widthOf(line, WIRE_FONT) + 8));
   const h = lines.length * WIRE_LINE + 5;
   const y = {

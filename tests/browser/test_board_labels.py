@@ -111,3 +111,16 @@ def test_a_wires_label_meets_no_box_and_no_other_arrow_in_our_shops(page, live_s
     }
     labels, covered = page.evaluate(COVERED_LABELS, [palette(list_chapters()[-1]), designs])
     assert labels > 100 and covered == []
+
+
+WRAP = """async (phrases) =>
+  (await import("/static/studio/shapes.js")).layOutLabel(phrases, "on").lines.join(" ")"""
+
+
+@pytest.mark.full
+def test_a_long_label_of_a_wire_is_not_cut_in_the_middle_of_a_setting(page, live_site):
+    start(page, live_site)
+    phrases = ["timeout 600 ms", "3 attempts", "retry budget 20 %", "circuit breaker 20"]
+    assert page.evaluate(WRAP, phrases).replace(",", "") == " ".join(phrases)
+    crowded = page.evaluate(WRAP, phrases * 3)
+    assert crowded.endswith("more") and "…" not in crowded

@@ -53,6 +53,8 @@ def test_the_first_night_needs_neither_eyes_nor_a_mouse(live_site, new_context, 
     page.set_viewport_size({"width": 1440, "height": 700})
     page.evaluate("scrollTo({top: 0, behavior: 'instant'})")
     expect(page.get_by_role("button", name="Wait")).to_be_in_viewport()
+    chart, actions = (page.locator(one).bounding_box() for one in (".oc-map", ".oc-actions"))
+    assert actions["x"] >= chart["x"] + chart["width"]
 
     follow("link", "Write the post-mortem")
     for answer in (f"A new version of {service}", "kept calling a machine", "on another machine"):
