@@ -19,6 +19,7 @@ from typing import Any
 
 import msgspec
 
+from labs.catalog.sharding import changes
 from labs.catalog.sharding.layout import Layout, servers
 from labs.catalog.sharding.messages import (
     GetMap,
@@ -59,6 +60,7 @@ class Coordinator(Node):
         there: tuple[str, ...] = ()
         # shard that has the newest epoch -> keys still to leave it; replaced, since it is shown
         left: dict[str, int] = {}
+        next_scheme: str = ""  # chosen during another change, and applied after it
 
     disk: Disk
     memory: Memory
@@ -79,10 +81,14 @@ class Coordinator(Node):
 
     # What an operator asks for
 
+    @property
+    def is_busy(self) -> bool:
+        return self.disk.phase != IDLE or self.memory.wanted is not None
+
     def change(self, layout: Layout, ctx: Context) -> str:
         """Begin a change to this layout; why not, or nothing."""
         memory = self.memory
-        if self.disk.phase != IDLE or memory.wanted is not None:
+        if self.is_busy:
             return "another change is under way"
         memory.wanted, memory.there = layout, ()
         memory.asked += 1
@@ -90,6 +96,12 @@ class Coordinator(Node):
             ctx.send(shard, Ping(memory.asked))
         ctx.set_timer("patience", max(TIMEOUT_US, 2 * self.config.round_trip_us_max))
         return ""
+
+    def apply_next_scheme(self, ctx: Context) -> None:
+        if self.memory.next_scheme and not self.is_busy:
+            scheme, self.memory.next_scheme = self.memory.next_scheme, ""
+            if scheme != self.disk.map.layout.scheme:
+                self.change(changes.rescheme(self.disk.map.layout, scheme), ctx)
 
     def pace(self, keys_per_s: int, batch_keys: int, ctx: Context) -> None:
         """From now on every source sends at most so many keys a second, so many in a batch."""
@@ -154,6 +166,7 @@ class Coordinator(Node):
             disk.phase = IDLE
             ctx.sync()
             ctx.cancel_timer("retry")
+            self.apply_next_scheme(ctx)
 
     def cut_over(self, ctx: Context) -> None:
         disk = self.disk
@@ -207,6 +220,7 @@ class Coordinator(Node):
             ]
             memory.wanted = None
             ctx.note("change_refused", missing=", ".join(missing))
+            self.apply_next_scheme(ctx)
 
     # Snapshot
 

@@ -180,7 +180,7 @@ FAULTS = (
 
 LAB = Lab(
     title="Sharding",
-    version=9,
+    version=10,
     summary="A key-value store cut into shards: who holds which key, and how keys move while "
     "traffic runs.",
     lessons=("8.1", "8.3"),

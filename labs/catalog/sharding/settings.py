@@ -1,9 +1,10 @@
 """The settings of the sharding lab, and how those that are live reach the nodes."""
 
 from labs.catalog.sharding import changes
-from labs.catalog.sharding.cluster import clients, order
+from labs.catalog.sharding.cluster import clients, coordinator, order
 from labs.catalog.sharding.layout import SCHEMES
 from labs.catalog.sharding.switches import SWITCHES
+from labs.engine.process import UP
 from labs.engine.settings import Change, Setting, Shared
 from labs.engine.simulation import Simulation
 
@@ -11,6 +12,11 @@ SHARDS_MAX = 12
 
 
 def set_scheme(simulation: Simulation, scheme: str) -> str:
+    """A switch shows the latest choice, so one made during a migration must not be lost."""
+    process, node = coordinator(simulation)
+    if process.status == UP and node.is_busy:
+        node.memory.next_scheme = scheme
+        return f"Keys will be placed by {scheme} after the change that is under way"
     done, not_done = f"Keys are placed by {scheme}", "Scheme not changed"
     return order(simulation, lambda layout: changes.rescheme(layout, scheme), done, not_done)
 

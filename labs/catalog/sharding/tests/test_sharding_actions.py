@@ -129,5 +129,13 @@ def test_orders_to_a_coordinator_that_is_down_or_busy_are_refused():
     assert said == ["s5 joins", "s6 not added: another change is under way"]
 
 
+@pytest.mark.parametrize(("last", "migrations"), [("ring", 2), ("modulo", 1)])
+def test_the_last_scheme_chosen_during_a_migration_follows_it(last, migrations):
+    choices = enumerate(("modulo", "jump", last))
+    script = [(S + 1000 * at, "rescheme", {"scheme": scheme}) for at, scheme in choices]
+    played, _ = done([(0, "throttle", {"keys_per_s": 2000}), *script])
+    assert (state(played, "m1")["scheme"], len(played.notes("cut_over"))) == (last, migrations)
+
+
 def test_the_brief_is_half_a_page():
     assert 250 < len(LAB.info()["brief"].split()) < 500
