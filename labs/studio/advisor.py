@@ -65,9 +65,21 @@ def _repair(trials: Trials, design: Design, verdict: DesignVerdict) -> Advice:
         result = _judge_again(trials, repaired)
         still = {day.name for day in result.days if not day.met}
         if still < set(missed):
-            steps = tuple(describe_changes(design, repaired))
-            return Advice(text=_summarise(result), steps=steps, design=repaired)
+            advised, result = _fit_budget(trials, repaired, result)
+            steps = tuple(describe_changes(design, advised))
+            return Advice(text=_summarise(result), steps=steps, design=advised)
     return Advice(text=NOT_FOUND)
+
+
+def _fit_budget(
+    trials: Trials, design: Design, verdict: DesignVerdict
+) -> tuple[Design, DesignVerdict]:
+    """A chapter's budget can be too tight for a remedy until something else is removed."""
+    if trials.brief.chapter and verdict.met and verdict.cost_dollars > verdict.budget_dollars:
+        trims = [saving.design for _, saving in savings.find_trims(trials, design, verdict)]
+        if trims and (cheaper := _judge_again(trials, trims[-1])).met:
+            return trims[-1], cheaper
+    return design, verdict
 
 
 def _undo_needless(trials: Trials, drawn: Design, repaired: Design, first: list[str]) -> Design:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from labs.catalog.studio.brief import Brief
-from labs.catalog.studio.design import Component, Design, Wire, changed
+from labs.catalog.studio.design import Change, Component, Design, Wire, changed
 from labs.catalog.studio.palette import WIRE
 from labs.catalog.studio.wiring import Wiring
 from labs.engine.definition import Parameter
@@ -69,7 +69,12 @@ def _retry_in_one_layer(before: Design, design: Design, brief: Brief) -> Design:
 
 
 def describe_changes(before: Design, after: Design) -> list[str]:
-    """What to do on the board, in sentences that use its labels. No remedy removes a component."""
+    """What to do on the board, in sentences that use its labels."""
+    kept = {box.id for box in after.boxes}
+    removed = [box for box in before.boxes if box.id not in kept]
+    if removed:
+        rest = changed(before, Change(remove=tuple(box.id for box in removed)))
+        return [*(f"Remove {box.title}." for box in removed), *describe_changes(rest, after)]
     old, new = ({_identify(wire): wire for wire in one.wires} for one in (before, after))
     gone = [wire for key, wire in old.items() if key not in new]
     added = [wire for key, wire in new.items() if key not in old]

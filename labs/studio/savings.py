@@ -83,13 +83,23 @@ def find_miss(
 
 
 def list_trims(trials: Trials, design: Design, verdict: DesignVerdict) -> tuple[str, ...]:
+    trims = tuple(
+        f"{component.title}: {saving.words}, you save ${saving.dollars:,} a month, and the "
+        "scenarios that the design meets still passed in one try."
+        for component, saving in find_trims(trials, design, verdict)
+    )
+    return trims or (NOTHING_TO_TRIM,)
+
+
+def find_trims(
+    trials: Trials, design: Design, verdict: DesignVerdict
+) -> Iterator[tuple[Component, Saving]]:
     """Cuts that together bring a design towards its budget, and keep the scenarios that it meets.
-    The most expensive components are tried first.
+    The most expensive components are tried first, and each saving includes the earlier ones.
     """
     met = [day.name for day in verdict.days if day.met]
     scenarios = [one for one in reversed(trials.order_scenarios()) if one.name in met]
     excess, tries = verdict.cost_dollars - verdict.budget_dollars, 0
-    trims: list[str] = []
     for component in _list_candidates(trials, design, verdict) if scenarios else ():
         if excess <= 0 or component not in design.boxes:
             continue
@@ -100,12 +110,8 @@ def list_trims(trials: Trials, design: Design, verdict: DesignVerdict) -> tuple[
             tries += 1
             if tries <= TRIES_MAX and not find_miss(trials, component, saving.design, scenarios):
                 design, excess = saving.design, excess - saving.dollars
-                trims.append(
-                    f"{component.title}: {saving.words}, you save ${saving.dollars:,} a month, and "
-                    "the scenarios that the design meets still passed in one try."
-                )
+                yield component, saving
                 break
-    return tuple(trims) or (NOTHING_TO_TRIM,)
 
 
 def _list_candidates(trials: Trials, design: Design, verdict: DesignVerdict) -> list[Component]:

@@ -62,17 +62,15 @@ def test_the_fitting_component_comes_before_a_larger_machine(slug, part):
 
 
 @pytest.mark.full
-@pytest.mark.parametrize("slug", ["shop-2", "shop-5"])
+@pytest.mark.parametrize("slug", ["shop-2", "shop-5", "shop-9"])
 def test_the_start_of_a_chapter_is_repaired(slug):
     repair(shop.make_start(briefs()[slug]), briefs()[slug])
 
 
 @pytest.mark.full
-def test_a_repair_removes_nothing_and_says_when_that_exceeds_the_budget():
+def test_a_repair_removes_a_component_to_fit_a_chapters_budget():
     brief = briefs()["shop-3"]
-    design = shop.make_start(brief)
-    advice = advise(design, brief, judge(design, brief, (1,), explain=False))
-    assert "meets every scenario" in advice.text and "above the budget" in advice.text
+    assert repair(shop.make_start(brief), brief).steps[0] == "Remove Cache."
 
 
 @pytest.mark.full

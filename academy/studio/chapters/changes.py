@@ -2,16 +2,12 @@
 
 from msgspec.structs import replace
 
-from labs.catalog.studio.design import Change, Design, changed
+from labs.catalog.studio.design import Design
 from labs.studio.repairs import describe_changes
 
 
 def list_changes(before: Design, after: Design) -> list[str]:
-    before = align_ids(before, after)
-    kept = {component.id for component in after.boxes}
-    removed = [component for component in before.boxes if component.id not in kept]
-    rest = changed(before, Change(remove=tuple(component.id for component in removed)))
-    return [*(f"Remove {one.title}." for one in removed), *describe_changes(rest, after)]
+    return describe_changes(align_ids(before, after), after)
 
 
 def align_ids(design: Design, model: Design) -> Design:
