@@ -486,6 +486,11 @@ def test_pairs_count_by_their_weights(pairs, fraction):
 # ordering, causal
 
 
+def test_the_explanation_of_an_order_quotes_events_that_are_sentences():
+    rule = causal_order.describe_rule("The link is repaired.", "A becomes the leader.")
+    assert rule == "“The link is repaired” <b>comes before</b> “A becomes the leader”."
+
+
 @pytest.mark.parametrize(
     ("order", "fraction", "out"),
     [
