@@ -27,7 +27,7 @@ def describe_hidden_work(standing: Standing) -> list[str]:
 
 def describe_exposed_attempts(standing: Standing) -> list[str]:
     return [
-        f"Attempt {attempt.number} has answers from after "
+        f"Attempt {attempt.label} has answers from after "
         f"{describe_showing(standing, exposure.since, exposure.is_direct)}."
         for attempt, exposure in standing.list_exposed_attempts()
     ]

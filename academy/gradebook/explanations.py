@@ -212,9 +212,7 @@ def explain_attempt(
 
 
 def describe_continuation(continued: Attempt) -> str:
-    if continued.has_late_answers:
-        return f"Its late answers were accepted, which made attempt {continued.number}."
-    return f"It was reopened as attempt {continued.number}."
+    return "Its late answers were accepted." if continued.has_late_answers else "It was reopened."
 
 
 def explain_sum(lines: Sequence[Line], score: Score) -> str:

@@ -19,6 +19,7 @@ import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from itertools import compress
 from typing import NamedTuple
 
 from django.contrib import messages
@@ -153,7 +154,11 @@ class Snapshot:
         row = grid.build_row(enrolment, self.columns, self.class_cells, self.scale)
         letter = f" ({row.letter})" if row.letter else ""
         total = NO_GRADE if row.total is None else f"{row.percent}{letter}"
-        return total, row.caveat if row.omitted else ""
+        caveats = [row.caveat] if row.omitted else []
+        if dropped := [f"“{column.title}”" for column in compress(self.columns, row.dropped)]:
+            lowest = "the lowest score" if len(dropped) == 1 else "the lowest scores"
+            caveats.append(f"with {listed(dropped)} dropped as {lowest}")
+        return total, ", and ".join(caveats)
 
     def find_changes(self) -> Changes:
         """Compares it with the gradebook as it is now."""
@@ -222,18 +227,22 @@ def review(
     *,
     title: str = "Save the change",
     moves_students: bool = False,
+    confirms_one_cell: bool = False,
 ) -> Iterator[None]:
     """Wraps an action, after the view has checked who is asking.
 
     `user` is the only student whom it can affect, which spares loading the class. `title` names the
     action in the imperative, for the page's heading and its button. With `moves_students`, the
-    page also comes if a change of section changes somebody's dates.
+    page also comes if a change of section changes somebody's dates. `confirms_one_cell` is for a
+    form that consists of a button, where a slip of the hand would otherwise change a grade.
     """
     before = Snapshot(school_class, user)
     dates = DatesBySection(school_class) if moves_students else None
     with transaction.atomic():
         yield
         changes = replace(before.find_changes(), moves=dates.describe_moves() if dates else ())
+        if confirms_one_cell and changes.students and DIGEST_FIELD not in request.POST:
+            raise Unreviewed(school_class, changes, title)
         require_agreement(request, school_class, changes, title)
     if text := changes.describe():
         messages.info(request, text)

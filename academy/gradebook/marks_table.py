@@ -1,8 +1,8 @@
 """A table of marks as people bring it: who a row is about, and what stands under the other
 headings.
 
-Rows about the table itself (means, points possible) and rows that repeat an earlier one are left
-out, and notes name them. Nothing here knows a gradebook.
+Rows about the table itself, such as means, and rows that repeat an earlier one are left out, and
+notes name them. Nothing here knows a gradebook.
 """
 
 from collections.abc import Collection, Container, Iterator, Sequence
@@ -143,8 +143,12 @@ class Rows:
     seen: dict[str, Row] = field(default_factory=dict)  # by user name and by email
 
     def add_summary(self, row: Row, person: Sequence[str]) -> None:
-        self.no_people.append(row.line)
-        self.possible = row if any(map(has_points_possible, person)) else self.possible
+        if not any(map(has_points_possible, person)):
+            self.no_people.append(row.line)
+            return
+        if self.possible:
+            self.no_people.append(self.possible.line)
+        self.possible = row
 
     def add_row(self, row: Row) -> None:
         if row.label:
@@ -171,14 +175,17 @@ class Rows:
 
     def list_notes(self) -> list[str]:
         left_out = (
-            (self.no_people, "the line names no student"),
+            (sorted(self.no_people), "the line names no student"),
             (self.again, "an earlier line has the same marks"),
         )
-        return [
+        notes = [
             f"{lines(line_numbers)} {'was' if len(line_numbers) == 1 else 'were'} left out: {why}."
             for line_numbers, why in left_out
             if line_numbers
         ]
+        if self.possible:
+            notes.append(f"Line {self.possible.line} gives the maximum points.")
+        return notes
 
 
 @dataclass(slots=True)

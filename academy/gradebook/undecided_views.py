@@ -28,7 +28,7 @@ def decide_cells(request: LoggedInRequest, pk: int) -> HttpResponse:
     digest, choice = request.POST.get("group", ""), request.POST.get("choice", "")
     is_finalising, title = "finalising" in request.POST, TITLES.get(choice, "Decide the cells")
     try:
-        with grade_changes.review(request, school_class, title=title):
+        with grade_changes.review(request, school_class, title=title, confirms_one_cell=True):
             count = undecided.decide_group(
                 school_class, digest, choice, actor=request.user, is_finalising=is_finalising
             )

@@ -18,6 +18,7 @@ from academy.site.refusals import Refused
 from labs.users import User
 
 USUAL_ABSENCE = timedelta(weeks=2)
+MOVED_DATES_MAX = 3  # that are spelt out
 OF_PERIOD = ("first", "last", "until", "excuse", "reason")
 
 
@@ -53,7 +54,8 @@ class AllWorkForm(GrantForm):
     def grant(self, actor: User) -> list[str]:
         data, sentences = self.cleaned_data, []
         if not set(member_details.ACCOMMODATION).isdisjoint(self.changed_data):
-            sentences.append(self.accommodate())
+            before = self.load_due_dates()
+            sentences += [self.accommodate(), *self.describe_moved_dates(before)]
         if data.get("excuse"):
             sentences.append(f"{self.name} is excused from {self.decide(actor, 'excuse')}.")
         elif until := data.get("until"):
@@ -84,6 +86,27 @@ class AllWorkForm(GrantForm):
             if words
             else f"{self.name} has no accommodation."
         )
+
+    def load_due_dates(self) -> dict[str, MissedWork]:
+        graded = missed_work.list_graded(self.member) if self.member else ()
+        return {work.key: work for work in graded if not work.is_excused}
+
+    def describe_moved_dates(self, before: dict[str, MissedWork]) -> list[str]:
+        """Names the graded work whose due date has changed, beginning with upcoming work."""
+        now = policy.now()
+        moved = sorted(
+            (new < now, new, old, work.label)
+            for key, work in self.load_due_dates().items()
+            if key in before and (new := work.own_due_at) and (old := before[key].own_due_at)
+            if new != old
+        )
+        sentences = [
+            f"{label} is due on {self.format(new)} instead of {self.format(old)}."
+            for _, new, old, label in moved[:MOVED_DATES_MAX]
+        ]
+        if others := len(moved) - len(sentences):
+            sentences.append(f"{counted(others, 'other date moves', 'other dates move')} too.")
+        return sentences
 
     def decide(self, actor: User, decision: missed_work.Decision) -> str:
         data = self.cleaned_data

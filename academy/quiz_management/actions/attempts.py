@@ -149,7 +149,7 @@ class GoBack(AttemptAction):
     def apply(self, data: dict[str, Any]) -> str:
         reopening.undo(self.attempt, actor=self.actor, **data)
         score, self.target = self.scores[0], self.attempt.continues
-        return f"Attempt {self.attempt.number} of {self.name} counts again ({score})."
+        return f"Attempt {self.attempt.label} of {self.name} counts again ({score})."
 
 
 class Exclude(AttemptAction):
@@ -173,8 +173,8 @@ class Exclude(AttemptAction):
     def warn(self) -> str:
         sentences = []
         if self.attempt.continues:
-            number = self.attempt.continues.number
-            sentences.append(f"Attempt {number} counts again only if you go back to it.")
+            label = self.attempt.continues.label
+            sentences.append(f"Attempt {label} counts again only if you go back to it.")
         if self.frees_attempt:
             sentences.append(f"{self.name} can begin a new attempt in its place.")
             sentences.append(cautions.warn_of_solutions(self.standing))
@@ -182,7 +182,7 @@ class Exclude(AttemptAction):
 
     def apply(self, data: dict[str, Any]) -> str:
         interventions.void(self.attempt.pk, actor=self.actor, **data)
-        return f"Attempt {self.attempt.number} of {self.name} does not count any more."
+        return f"Attempt {self.attempt.label} of {self.name} does not count any more."
 
 
 class Include(AttemptAction):
@@ -201,4 +201,4 @@ class Include(AttemptAction):
 
     def apply(self, data: dict[str, Any]) -> str:
         interventions.restore(self.attempt.pk, actor=self.actor, **data)
-        return f"Attempt {self.attempt.number} of {self.name} counts again."
+        return f"Attempt {self.attempt.label} of {self.name} counts again."

@@ -130,7 +130,7 @@ def restore(pk: uuid.UUID, *, actor: User, reason: str) -> None:
             locks.lock_enrolment(attempt.school_class, UserId(attempt.user_id))
         others = [other for other in continuations.list_versions(attempt) if other != attempt]
         if current := continuations.find_current(others):
-            raise Refused(f"It was reopened, and attempt {current.number} counts in its place.")
+            raise Refused(f"It was reopened, and attempt {current.label} counts in its place.")
         for other in others:
             continuations.move_work(other, attempt)
         attempt.state = State.SUBMITTED
@@ -168,7 +168,7 @@ def hold(pk: uuid.UUID, actor: User) -> Attempt:
 
 def because(attempt: Attempt, what: str, actor: User, reason: str) -> dict[str, Any]:
     """For the log of the student's cell, which the student can read."""
-    return {"actor": actor, "reason": f"Attempt {attempt.number} {what}: {reason.strip()}"[:300]}
+    return {"actor": actor, "reason": f"Attempt {attempt.label} {what}: {reason.strip()}"[:300]}
 
 
 def tell(attempt: Attempt, did: str, reason: str) -> None:

@@ -205,6 +205,18 @@ class Attempt(models.Model):
         return "Review" if self.is_review else str(self.quiz)
 
     @property
+    def label(self) -> str:
+        """What follows "attempt" on a page. A continuation uses up no attempt, so it is shown with
+        the number of the original, as in "1 (reopened)".
+        """
+        original, count = self, 0
+        while original.continues:
+            original, count = original.continues, count + (not original.has_late_answers)
+        remarks = [f"reopened {count} times" if count > 1 else "reopened"] if count else []
+        remarks += ["with late answers"] if self.has_late_answers else []
+        return f"{original.number} ({', '.join(remarks)})" if remarks else str(original.number)
+
+    @property
     def is_over(self) -> bool:
         return self.state in OVER
 

@@ -90,7 +90,8 @@ def test_the_student_goes_on_after_the_closing_and_is_not_late(
 
     made = Attempt.objects.get(continues=ended)
     assert timedelta(minutes=20) < made.deadline_at - now < timedelta(minutes=25)
-    assert 'value="most"' in as_user(alice).get(f"/attempts/{ended.pk}/", follow=True).text
+    page = as_user(alice).get(f"/attempts/{ended.pk}/", follow=True).text
+    assert 'value="most"' in page and "attempt 1 (reopened) in" in page and "attempt 2" not in page
     assert visibility.why_no_practice(alice, held.quiz)
     deadlines.redate(held)
     assert deadlines.end_together([made.pk]) == []
@@ -100,7 +101,7 @@ def test_the_student_goes_on_after_the_closing_and_is_not_late(
     assert lifecycle.counted(alice, held.quiz, held.school_class) == 1
     assert ended.receipt.code in as_user(alice).get(f"/attempts/{ended.pk}/").text
     assert not visibility.why_no_practice(alice, held.quiz)
-    with pytest.raises(Refused, match="attempt 2 counts in its place"):
+    with pytest.raises(Refused, match=r"attempt 1 \(reopened\) counts in its place"):
         interventions.restore(ended.pk, actor=instructor, reason="Both")
 
 

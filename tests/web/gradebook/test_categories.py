@@ -108,6 +108,12 @@ def test_a_dropped_score_leaves_its_share_to_the_others(as_user, school, alice):
     assert response.text.count("of the final grade") == 3
 
 
+def test_the_preview_of_an_import_says_which_score_is_dropped(ines, school):
+    shown = page(ines.post(at(school, "import/"), {"text": "username,H1\nalice,90"}))
+    before, after = (shown.index(f"with “{one}” dropped as the lowest") for one in ("H1", "H2"))
+    assert before < after
+
+
 def test_a_hidden_score_cannot_be_deduced_from_what_is_dropped(as_user, school, alice):
     columns.change_column(school.columns.get(title="H1"), hidden_from_students=True)
     shown = page(as_user(alice).get(f"/classes/{school.pk}/marks/"))

@@ -166,12 +166,14 @@ def test_one_cell_changes_at_once_and_reports_its_effect(ines, school, essay, al
     assert "alice in “Essay” from 90 % to 70 %. The total went from 70 % to 60 %." in text
 
 
-def test_an_action_that_reaches_one_cell_costs_no_click(ines, school, essay, person):
+def test_a_button_that_decides_one_cell_asks_first(ines, school, essay, person):
     members.enrol(school, cora := person("cora"), JoinMethod.CODE)
     mark(essay, cora, 80)
     [group] = undecided.list_groups(school)
     sent = {"group": group.digest, "choice": "zero"}
-    text = ines.post(at(school, "undecided/"), sent, review=False, follow=True).text
+    asked = ines.post(at(school, "undecided/"), sent, review=False)
+    assert is_review(asked) and undecided.list_groups(school)
+    text = confirm(ines, asked, follow=True).text
     assert "cora in “Project” from undecided to 0 %. The total went from 80 % to 40 %." in text
 
 

@@ -433,7 +433,10 @@ def test_a_grade_export_of_canvas(school, essay, alice, bob):
     )
     plan = planned(school, text)
     assert marks(plan) == {("alice", "Essay"): 33}
-    assert plan.notes[0] == "Lines 2, 3 and 5 were left out: the line names no student."
+    assert plan.notes[:2] == [
+        "Lines 2 and 5 were left out: the line names no student.",
+        "Line 3 gives the maximum points.",
+    ]
     assert marks(planned(school, text.replace("50.00", "100"))) == {("alice", "Essay"): 16.5}
 
 

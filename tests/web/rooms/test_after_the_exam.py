@@ -95,9 +95,9 @@ def test_reopening_after_the_solutions_warns_needs_a_code_and_has_a_way_back(
     sit(alice)
     assert read_grades(exam, alice) == [100]
     assert "Written after the solutions were shown in Midterm: alice" in read("classes:class")
-    assert "Attempt 2 has answers from after the solutions" in read("gradebook:finalise")
+    assert "Attempt 1 (reopened) has answers from after" in read("gradebook:finalise")
     act(ines, exam, alice, "void", reason="Copied.")
-    assert "Attempt 2 (2 of 2 points)" in ines.get(locate(exam, alice)).text
+    assert "stays in the log (2 of 2 points)" in ines.get(locate(exam, alice)).text
     assert "(1 of 2 points)" in act(ines, exam, alice, "go_back", reason="Copied.").json()["done"]
     assert read_grades(exam, alice) == [50] and list_findings(exam) == [[], []]
     assert act(ines, exam, alice, "reopen", minutes=9, reason="Again.").status_code == 200

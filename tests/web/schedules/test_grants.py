@@ -129,6 +129,8 @@ def test_mistakes_are_named_and_change_nothing(ines, scheduled, alice):
 
 def test_extra_days_move_all_homework_by_the_calendar(ines, homework, alice, bob):
     QuizSchedule.objects.update(due_at=march(26), closes_at=march(26))
+    preview = ines.post(locate_grant(alice), {"extra_days": 3, "do": "preview"}).text
+    assert "is due on 29 March 2027, 23:59 Europe/Berlin instead of 26 March 2027, 23:59" in preview
     assert "3 extra days for homework" in grant(ines, alice, extra_days=3, reason="")
     [assignment] = list_agendas(Path(alice))[0].assignments
     assert assignment.deadline == march(29, 21)  # still 23:59, although the clocks have changed

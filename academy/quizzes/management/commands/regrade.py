@@ -188,15 +188,15 @@ class Command(UncheckedCommand):
 def line(one: RegradeDelta) -> str:
     attempt, plain = one.item.attempt, question_changes.plain
     if one.new["left"]:
-        return f"{attempt.user}, attempt {attempt.number}: not changed. {one.note}"
+        return f"{attempt.user}, attempt {attempt.label}: not changed. {one.note}"
     if one.new.get("waits"):
-        return f"{attempt.user}, attempt {attempt.number}: to be marked. {one.note}".rstrip()
+        return f"{attempt.user}, attempt {attempt.label}: to be marked. {one.note}".rstrip()
     flip = {1: ", passes now", -1: ", no longer passes"}.get(one.pass_flip, "")
     old, new = (
         f"{plain(one.old_points)} of {plain(one.old_max)}" if one.new["of"] else "no mark",
         f"{plain(one.new_points)} of {plain(one.new_max)}",
     )
     return (
-        f"{attempt.user}, attempt {attempt.number}: {old} -> {new} "
+        f"{attempt.user}, attempt {attempt.label}: {old} -> {new} "
         f"({'+' if one.gain > 0 else ''}{plain(one.gain)}{flip})"
     )
