@@ -2,7 +2,7 @@
 
 The files are written for a repository browser, so their relative links are translated here. Only
 the teaching pages are shipped with the site, so a link to another part of the manual becomes text
-that names the file.
+that names the file. Mermaid diagrams are drawn as in a lesson.
 """
 
 import posixpath
@@ -20,6 +20,7 @@ from markdown_it.token import Token
 
 from academy.runtime.paths import shipped
 from labs.markdown_parsers import read_deep_blocks, warm_up
+from lessons.content import diagrams
 
 FOLDER = shipped("docs/teaching")
 INDEX = "README"
@@ -51,7 +52,7 @@ def render(source: str) -> Page:
         elif token.type == "table_open":
             token.attrs["tabindex"] = "0"  # a keyboard must reach what scrolls
         translate_links(following.children or [])
-    html = MARKDOWN.renderer.render(tokens, MARKDOWN.options, {})
+    html = diagrams.replace_listings(MARKDOWN.renderer.render(tokens, MARKDOWN.options, {}))
     return Page(title=title.content, sections=sections, html=mark_safe(html))  # noqa: S308 - raw HTML is off
 
 

@@ -157,6 +157,7 @@ def enrol_students(site, instructor, student, laggard, photograph):
         one.choose("Join")
         one.sees("You are waiting for a place")
     instructor.page.reload()
+    photograph(instructor.page, "waiting", 420)
     instructor.choose("Let in all")
     expect(instructor.page.locator(".messages")).to_contain_text("Let in 2 students.")
     student.page.reload()

@@ -24,7 +24,8 @@ def test_an_instructor_reaches_every_page_and_image_from_the_index(as_user, inst
         assert response.status_code == 200, address
         if response["Content-Type"] != "image/webp":
             links = re.findall(r'(?:href|src)="([^"#]+)', response.text)
-            assert [one for one in links if not one.startswith("/")] == []
+            assert [one for one in links if not one.startswith(("/", "data:image/"))] == []
+            assert "language-mermaid" not in response.text, f"{address} has an undrawn diagram"
             waiting += {one for one in links if one.startswith("/manual/")} - found - {*waiting}
     assert len(found) == len(list(pages.FOLDER.rglob("*.*")))
 
