@@ -15,7 +15,16 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 
-from academy.accounts import adoption, guests, last_seen, logins, policy, rate_limits, redirects
+from academy.accounts import (
+    adoption,
+    clear_text,
+    guests,
+    last_seen,
+    logins,
+    policy,
+    rate_limits,
+    redirects,
+)
 from academy.accounts.models import User
 
 WRONG = "login_failed"  # its limits
@@ -48,7 +57,7 @@ class AccountAdapter(DefaultAccountAdapter):
         if user.is_simulated:
             return self.respond_user_inactive(request, user)
         is_by_password = read_method(login) is logins.Method.PASSWORD
-        if is_by_password and (refusal := policy.explain_refused_password(user)):
+        if is_by_password and (refusal := explain_refusal(request, user)):
             messages.error(request, refusal)
             return redirect(reverse("account_login", query={"next": redirects.read_next(request)}))
         return super().pre_login(request, user, **login)
@@ -112,6 +121,12 @@ class AccountAdapter(DefaultAccountAdapter):
     def get_password_change_redirect_url(self, request: HttpRequest) -> str:
         """Where nothing else was asked for: who teaches begins with their classes."""
         return reverse("classes:classes" if request.user.is_staff else "home")
+
+
+def explain_refusal(request: HttpRequest, user: User) -> str:
+    if clear_text.bars_password(request, user):
+        return clear_text.REFUSED
+    return policy.explain_refused_password(user)
 
 
 def read_method(login: dict[str, Any]) -> logins.Method:

@@ -12,7 +12,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from academy.accounts import hooks, logins, policy, recent_login, redirects
+from academy.accounts import clear_text, hooks, logins, policy, recent_login, redirects
 from academy.accounts.second_factor import CodeForm
 from academy.audit.models import record
 from labs.users import LoggedInRequest
@@ -67,6 +67,8 @@ def confirm_login(request: LoggedInRequest) -> HttpResponse:
 def accepts_password(request: LoggedInRequest) -> bool:
     """If the school's login is required, only on the way to connecting it."""
     user = request.user
+    if clear_text.bars_password(request, user):
+        return False
     is_allowed = not settings.REQUIRE_SCHOOL_LOGIN or logins.is_by_password(request.session)
     return bool(is_allowed and user.has_usable_password())
 

@@ -1,7 +1,7 @@
 from django.conf import settings
 from django.http import HttpRequest
 
-from academy.accounts import policy
+from academy.accounts import clear_text, policy
 
 
 def connections(request: HttpRequest) -> dict[str, object]:
@@ -12,4 +12,5 @@ def connections(request: HttpRequest) -> dict[str, object]:
         "allows_signup": policy.allows_signup(),
         "allows_guests": policy.allows_guests(),
         "requires_school_login": settings.REQUIRE_SCHOOL_LOGIN,
+        "is_unencrypted": lambda: clear_text.is_unencrypted(request),
     }

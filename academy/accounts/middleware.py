@@ -1,5 +1,6 @@
 """Keeps a session that `policy` or an exam holds away from the rest of the site."""
 
+import re
 from collections.abc import Callable
 
 from django.conf import settings
@@ -8,7 +9,7 @@ from django.contrib.auth import logout
 from django.contrib.auth.models import AnonymousUser
 from django.http import HttpRequest, HttpResponse
 
-from academy.accounts import policy, redirects
+from academy.accounts import clear_text, policy, redirects
 from academy.accounts.policy import Hold
 
 type View = Callable[[HttpRequest], HttpResponse]
@@ -42,6 +43,9 @@ OPEN_IN_EXAMS = (
     "/admin/login/",
     "/admin/logout/",
 )
+PASSWORD_PAGES = re.compile(
+    r"/accounts/(password/(change|set)|data/delete)/|/admin/(password_change|.*/password)/$"
+)
 STEPS = {Hold.SCHOOL_LOGIN: "connect_school_login", Hold.SECOND_FACTOR: "mfa_activate_totp"}
 UNFINISHED = "Your login needs one more step. Open the site in another tab to finish it."
 NEEDS_CODE = "Log in again, with the code from your authenticator app."
@@ -51,10 +55,17 @@ def enforce_policy(get_response: View) -> View:
     def middleware(request: HttpRequest) -> HttpResponse:
         has_session = settings.SESSION_COOKIE_NAME in request.COOKIES
         hold = policy.find_hold(request.user, request.session) if has_session else None
-        response = (apply_hold(request, hold) if hold else None) or get_response(request)
+        response = apply_hold(request, hold) if hold else None
+        response = response or guard_password(request) or get_response(request)
         return redirects.replace_dead_landing(request, response) if has_session else response
 
     return middleware
+
+
+def guard_password(request: HttpRequest) -> HttpResponse | None:
+    if PASSWORD_PAGES.match(request.path_info) and clear_text.bars_password(request, request.user):
+        return clear_text.refuse_page(request)
+    return None
 
 
 def apply_hold(request: HttpRequest, hold: Hold) -> HttpResponse | None:

@@ -19,6 +19,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from academy.accounts import (
+    clear_text,
     guests,
     hooks,
     logins,
@@ -102,6 +103,16 @@ def forgot_password(request: HttpRequest) -> HttpResponse:
 
 
 class ResetPasswordView(django_views.PasswordResetConfirmView):
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self.guard_password() or super().get(request, *args, **kwargs)
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self.guard_password() or super().post(request, *args, **kwargs)
+
+    def guard_password(self) -> HttpResponse | None:
+        is_barred = clear_text.bars_password(self.request, self.user)
+        return clear_text.refuse_page(self.request) if is_barred else None
+
     def form_valid(self, form: Any) -> HttpResponse:
         get_adapter().forget_wrong_passwords(self.request, self.user)
         return super().form_valid(form)
@@ -143,7 +154,8 @@ def first_login(request: HttpRequest, token: str) -> HttpResponse:
             return render(request, "account/first_login.html", {"instructor": None}, status=410)
         log_in(request, user, backend="django.contrib.auth.backends.ModelBackend")
     logins.record(request.session, logins.Method.LINK)
-    return redirect(choose_page_after_link("account_set_password"))
+    page = "classes:classes" if clear_text.is_unencrypted(request) else "account_set_password"
+    return redirect(choose_page_after_link(page))
 
 
 @never_cache

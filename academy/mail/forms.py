@@ -37,6 +37,12 @@ class PreferencesForm(forms.Form):
         if not user.has_usable_password():
             del self.fields["password"]
 
+    def lock_address(self) -> None:
+        """For a connection on which the password must not be typed."""
+        if self.fields.pop("password", None):
+            self.fields["email"].disabled = True
+            self.fields["email"].help_text = "Change it in a browser on the server, or over HTTPS."
+
     def clean_password(self) -> str:
         """Wrong ones count with those of the login page."""
         password = self.cleaned_data["password"]

@@ -13,6 +13,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
+from academy.accounts import clear_text
 from academy.audit.models import record
 from academy.classes.gates import require_instructor_of_open_class, require_member_or_admin
 from academy.form_drafts import store as form_drafts
@@ -59,6 +60,8 @@ def preferences(request: LoggedInRequest) -> HttpResponse:
     form = PreferencesForm(
         user, request.POST if request.method == "POST" else None, initial=initial
     )
+    if clear_text.bars_password(request, user):
+        form.lock_address()
     if not form.is_valid():
         return render(request, "mail/preferences.html", {"form": form})
     with transaction.atomic():

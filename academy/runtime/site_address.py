@@ -42,6 +42,11 @@ def is_loopback(host: str) -> bool:
         return host.rpartition(".")[2] == "localhost"
 
 
+def is_published_locally(environment: Mapping[str, str]) -> bool:
+    """Whether compose.yaml publishes the port on loopback, so that others need a proxy."""
+    return is_loopback(environment.get("PUBLISHED_ADDRESS", "").rpartition(":")[0])
+
+
 def derive_variables(environment: Mapping[str, str]) -> dict[str, str]:
     """A site that sets ALLOWED_HOSTS or HTTPS itself must not gain a redirect or HSTS."""
     origin = read_origin(environment.get("SITE_URL", ""))

@@ -10,7 +10,7 @@ from qrcode import QRCode
 from academy.operations.launch import addresses
 from academy.operations.launch.configuration import login_policy
 from academy.operations.launch.data_directory import DataDirectory
-from academy.runtime.paths import ROOT
+from academy.runtime.paths import ROOT, TYPED
 from academy.runtime.site_address import is_loopback, read_host
 from labs.sandbox.jail.profiles import unsupported
 from labs.sandbox.server import self_check
@@ -39,7 +39,8 @@ def describe_reach(address: str, own: str, environment: Mapping[str, str]) -> It
     elif not is_loopback(host):
         yield (
             "Give this address to your students. It is not encrypted, so others on the network "
-            "can read passwords and answers."
+            "can read their passwords and answers. Staff on other machines log in with a link "
+            f"from `{TYPED} login_link NAME`."
         )
         if (sys.stdout.encoding or "").lower() == "utf-8":
             yield from draw_qr_code(f"{address}/")
