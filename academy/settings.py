@@ -70,6 +70,7 @@ ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", default=[]) or list(site_address.LOOPB
 CSRF_TRUSTED_ORIGINS = env.list("CSRF_TRUSTED_ORIGINS", default=[])
 # Behind TLS set HTTPS=1: cookies are then sent over TLS only and browsers are told to stay there.
 HTTPS = env.bool("HTTPS", False)
+IS_PUBLISHED_LOCALLY = site_address.is_published_locally(env.ENVIRON)
 
 INSTALLED_APPS = [
     "academy",
@@ -194,8 +195,10 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 # --- Redis: what can be computed again. The broker has a database of its own, unless REDIS_URL
 # names one for all ---
 REDIS_URL = local("REDIS_URL") or "redis://127.0.0.1:6379"
-REDIS_BROKER_URL = local("REDIS_BROKER_URL") or redis_addresses.in_database(REDIS_URL, 0)
-REDIS_CHUNKS_URL = local("REDIS_CHUNKS_URL") or redis_addresses.in_database(REDIS_URL, 1)
+REDIS_BROKER_URL, REDIS_CHUNKS_URL = (
+    redis_addresses.relax_checks(local(name) or redis_addresses.in_database(REDIS_URL, number))
+    for number, name in enumerate(("REDIS_BROKER_URL", "REDIS_CHUNKS_URL"))
+)
 CACHES = {
     "default": {
         "BACKEND": "academy.site.cache.Cache",
@@ -219,6 +222,7 @@ CACHES = {
 }
 
 CELERY_BROKER_URL = redis_addresses.for_celery(REDIS_BROKER_URL)
+CELERY_BROKER_USE_SSL = redis_addresses.read_tls_options(REDIS_BROKER_URL)
 CELERY_BROKER_CONNECTION_RETRY_ON_STARTUP = True
 # Redelivery after a dead worker takes about 100 s with the defaults.
 CELERY_BROKER_TRANSPORT_OPTIONS = {
@@ -412,7 +416,7 @@ ACCOUNT_RATE_LIMITS = {
     "upload_code": "20/m/user,120/h/user",
 }
 # how many proxies in front write X-Forwarded-For
-ALLAUTH_TRUSTED_PROXY_COUNT = env.int("TRUSTED_PROXY_COUNT", 0)
+ALLAUTH_TRUSTED_PROXY_COUNT = int(env.str("TRUSTED_PROXY_COUNT", "") or IS_PUBLISHED_LOCALLY)
 AUDITLOG_LOGENTRY_MODEL = "audit.Entry"
 # its own table would stay empty, and its foreign keys would be in everybody's way
 MIGRATION_MODULES = {"auditlog": None}
@@ -456,12 +460,12 @@ if OIDC_ISSUER and not (
 SOCIALACCOUNT_ADAPTER = "academy.accounts.sso.provider.SocialAccountAdapter"
 
 SITE_URL = local("SITE_URL").rstrip("/")  # for links, which no request may choose
-DEFAULT_FROM_EMAIL = local("EMAIL_FROM")
 _mail_server = mail_server.parse(local("EMAIL_URL"))
 MAIL_HOST = _mail_server.host  # empty: the site sends no mail
+DEFAULT_FROM_EMAIL = mail_server.format_sender(local("EMAIL_FROM"))
 _mail_backend = env.str("EMAIL_BACKEND", "django.core.mail.backends.dummy.EmailBackend")
 MAILERS = {"default": _mail_server.mailer if MAIL_HOST else {"BACKEND": _mail_backend}}
-if MAIL_HOST and not ("@" in DEFAULT_FROM_EMAIL and SITE_URL.startswith(("https://", "http://"))):
+if MAIL_HOST and not (DEFAULT_FROM_EMAIL and SITE_URL.startswith(("https://", "http://"))):
     raise ImproperlyConfigured(
         "EMAIL_URL needs EMAIL_FROM, such as academy@example.org, and SITE_URL, such as "
         "https://academy.example.org."

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
-from email.utils import formataddr, parseaddr
+from email.policy import Policy
 from typing import Any
 from uuid import UUID
 
@@ -13,6 +13,7 @@ from django.db.models import EmailField, Exists, OuterRef, QuerySet, Value
 from django.db.models.functions import Coalesce, NullIf
 from django.template.loader import render_to_string
 from django.urls import reverse
+from django.utils.encoding import iri_to_uri
 
 from academy.accounts import one_time_links
 from academy.brand.memory import brand_memory, get_site_name
@@ -22,6 +23,7 @@ from academy.mail.models import Announcement, Message
 from academy.quiz_management import releases
 from academy.quizzes.models import Receipt
 from academy.quizzes.pages import kept_answers
+from academy.runtime.mail_server import format_sender
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,6 +33,15 @@ class Letter:
     path: str  # of the page that it links to
     details: dict[str, Any]
     is_optional: bool = False  # the person can switch this kind off
+
+
+class Unsubscribe(str):
+    """A header that stays on one line. Python would encode a long one, which providers ignore."""
+
+    name = "List-Unsubscribe"
+
+    def fold(self, *, policy: Policy) -> str:
+        return f"{self.name}: {self}{policy.linesep}"
 
 
 def addressed() -> QuerySet[Membership]:
@@ -61,7 +72,7 @@ def compose(message: Message) -> EmailMessage | None:
     text = render_to_string(f"mail/letters/{message.kind}.txt", context)
     headers = {"Auto-Submitted": "auto-generated"}
     if letter.is_optional:
-        headers["List-Unsubscribe"] = f"<{preferences}>"
+        headers[Unsubscribe.name] = Unsubscribe(f"<{iri_to_uri(preferences)}>")
     subject = " ".join(letter.subject.split())
     return add_brand(EmailMultiAlternatives(subject, text, to=[letter.to], headers=headers))
 
@@ -73,8 +84,7 @@ def add_brand(mail: EmailMultiAlternatives) -> EmailMessage:
         context = {"brand": brand, "logo_url": settings.SITE_URL + brand.logo_url, "text": text}
         mail.attach_alternative(render_to_string("mail/letter.html", context), "text/html")
     if brand.is_renamed:
-        name, address = parseaddr(mail.from_email)
-        mail.from_email = formataddr((name or brand.name, address))
+        mail.from_email = format_sender(mail.from_email, default_name=brand.name)
         mail.body = f"{text}\n\n-- \n{brand.name}\n"
     return mail
 

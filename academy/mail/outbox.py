@@ -20,6 +20,7 @@ from academy.jobs.queue import job_kind
 from academy.jobs.retry_policy import Failed
 from academy.mail import letters
 from academy.mail.models import ANSWER_LENGTH_MAX, Message
+from academy.mail.smtp import Unsendable
 from academy.runtime.log_masking import masked
 from academy.web import outside
 
@@ -86,8 +87,10 @@ def deliver(message: Message) -> tuple[str, str]:
     except OSError as error:  # smtplib's errors too
         if state == State.WAITING:  # otherwise only the goodbye failed
             return outcome_of(error)
-    except ValueError:
-        return State.FAILED, "The address is not valid."
+    except Unsendable as error:
+        return State.FAILED, str(error)
+    except UnicodeError:
+        return State.WAITING, "The login in EMAIL_URL may contain only ASCII characters."
     return state, ""
 
 

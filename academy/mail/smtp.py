@@ -2,13 +2,21 @@
 
 import smtplib
 import socket
+import ssl
+from email.errors import MessageError
+from functools import cached_property
 from typing import Any
 
+from django.core.mail import EmailMessage
 from django.core.mail.backends import smtp
 
 from academy.web import outside
 
 WRONG_PASSWORD = 535
+
+
+class Unsendable(ValueError):
+    """No server could take this mail. The text says why, and quotes nothing."""
 
 
 class Watched(smtplib.SMTP):
@@ -47,3 +55,23 @@ class EmailBackend(smtp.EmailBackend):
     @property
     def connection_class(self) -> type[smtplib.SMTP]:
         return WatchedOverTLS if self.use_ssl else Watched
+
+    @cached_property
+    def ssl_context(self) -> ssl.SSLContext:
+        return outside.relax_checks(ssl.create_default_context())
+
+    def _send(self, message: EmailMessage) -> bool:
+        """The sender was checked when the site started."""
+        if not all(map(self.can_address, message.recipients())):
+            raise Unsendable("The address is not valid.")
+        try:
+            return super()._send(message)  # type: ignore[misc]
+        except (ValueError, MessageError) as error:
+            raise Unsendable("The mail's headers cannot be encoded.") from error
+
+    def can_address(self, recipient: str) -> bool:
+        """Only the domain has an encoding for letters such as ı, which Django's forms accept."""
+        try:
+            return self.prep_address(recipient).isascii()
+        except ValueError, MessageError:
+            return False

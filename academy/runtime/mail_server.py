@@ -1,5 +1,8 @@
-"""The address of the mail server, as the setting EMAIL_URL gives it."""
+"""The address of the mail server, as the setting EMAIL_URL gives it, and that of the sender."""
 
+import email.utils
+from email.errors import MessageError
+from email.headerregistry import Address
 from typing import Any, NamedTuple
 from urllib.parse import unquote, urlsplit
 
@@ -49,3 +52,17 @@ def parse(url: str) -> MailServer:
         "EMAIL_URL must look like smtp+tls://user:password@mail.example.org:587, with one of "
         f"{', '.join(PORTS)}. Percent-encode the signs / ? # and % in the password."
     )
+
+
+def format_sender(text: str, default_name: str = "") -> str:
+    """Quotes the name if it needs that, as `Dept. of CS` does. Empty if the text is no sender."""
+    name, bracket, address = text.strip().rpartition("<")
+    if bracket and address.endswith(">"):
+        name, address = email.utils.unquote(name.strip()), address[:-1].strip()
+    else:
+        name, address = email.utils.parseaddr(text)
+    try:
+        sender = Address(" ".join((name or default_name).split()), addr_spec=address)
+    except ValueError, IndexError, MessageError:
+        return ""
+    return str(sender) if sender.username.isascii() else ""

@@ -14,6 +14,7 @@ that it opens to `watch`.
 
 import os
 import socket
+import ssl
 import threading
 import time
 from collections import Counter
@@ -85,6 +86,14 @@ def watch(opened: socket.socket) -> None:
         deadline.sockets.append(socket.socket(fileno=os.dup(opened.fileno())))
         if deadline.has_passed:
             deadline.cut_off()
+
+
+def relax_checks(context: ssl.SSLContext) -> ssl.SSLContext:
+    """Accepts what browsers accept. Python also demands every extension of RFC 5280, such as
+    `keyUsage`, which a school's own authority often lacks. Chain, dates and name are still checked.
+    """
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    return context
 
 
 @contextmanager

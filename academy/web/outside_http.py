@@ -7,6 +7,8 @@ from urllib.parse import urlsplit
 
 import requests
 from requests.adapters import HTTPAdapter
+from urllib3.connection import HTTPSConnection
+from urllib3.util import create_urllib3_context
 
 from academy.runtime.site_address import is_loopback, read_host
 from academy.web import outside
@@ -72,4 +74,19 @@ def make_watched(connection_class: Any) -> type:
             outside.watch(opened)
             return opened
 
+        def connect(self) -> None:
+            if isinstance(self, HTTPSConnection):
+                relax_checks(self)
+            super().connect()
+
     return Watched
+
+
+def relax_checks(connection: HTTPSConnection) -> None:
+    """urllib3 loads the trusted certificates into the server's context, but not the proxy's."""
+    connection.ssl_context = outside.relax_checks(create_urllib3_context())
+    has_tls_proxy = connection.proxy and connection.proxy.scheme == "https"
+    if has_tls_proxy and connection.proxy_config and connection.proxy_is_tunneling:
+        context = outside.relax_checks(create_urllib3_context())
+        context.load_verify_locations(connection.ca_certs, connection.ca_cert_dir)
+        connection.proxy_config = connection.proxy_config._replace(ssl_context=context)

@@ -259,6 +259,7 @@ class Transport(urllib.request.HTTPHandler, urllib.request.HTTPSHandler):
 
     def https_open(self, req: urllib.request.Request) -> http.client.HTTPResponse:
         context = ssl.create_default_context()
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # as browsers, for a school's own authority
         if path := self.certificates:
             context.load_verify_locations(**{"capath" if Path(path).is_dir() else "cafile": path})
         return self.do_open(SecureConnection, req, context=context)

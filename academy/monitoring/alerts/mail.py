@@ -57,7 +57,7 @@ def send_due_mail(state: State) -> None:
     if due:
         try:
             deliver(state, due)
-        except OSError as error:  # smtplib's errors too
+        except (OSError, UnicodeError) as error:  # smtplib's errors too
             record_failure(state, error, due)
     state.ended = [alert for alert in state.ended if list_unmailed(state, alert)]
     save_state(state)

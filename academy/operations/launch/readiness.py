@@ -21,7 +21,7 @@ from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.processes import Supervisor
 from academy.operations.launch.site_programs import WORKERS
 from academy.operations.launch.terminal import complain
-from academy.runtime.redis_addresses import for_celery, in_database
+from academy.runtime.redis_addresses import choose_url, for_celery, read_tls_options
 
 READY_S = 90
 
@@ -75,11 +75,10 @@ def workers(
     environment: Mapping[str, str], names: Iterable[str] = WORKERS, optional: Sequence[str] = ()
 ) -> str:
     """Those in `optional` must answer, but need not be able to compute."""
-    broker = for_celery(
-        environment.get("REDIS_BROKER_URL") or in_database(environment["REDIS_URL"], 0)
-    )
+    broker = choose_url(environment, "REDIS_BROKER_URL", 0)
     asked = {f"{name}@{socket.gethostname()}": name for name in names}
-    with Celery("launcher", broker=broker, set_as_current=False) as app:
+    with Celery("launcher", broker=for_celery(broker), set_as_current=False) as app:
+        app.conf.broker_use_ssl = read_tls_options(broker)
         app.conf.broker_transport_options = {"socket_connect_timeout": 2}
         try:
             replies = app.control.broadcast(

@@ -19,7 +19,7 @@ from redis import Redis, RedisError
 from academy.operations.launch.processes import Program
 from academy.operations.launch.site_programs import WITH_JAILS
 from academy.runtime.child_process import MAY_REST
-from academy.runtime.redis_addresses import in_database
+from academy.runtime.redis_addresses import choose_url
 from academy.runtime.redis_keys import WORKER_HEARTBEATS, make_cache_key
 
 RENEW_S = 10
@@ -49,7 +49,7 @@ def stand_in(name: str, environment: Mapping[str, str]) -> None:
 
 
 def connect(environment: Mapping[str, str], variable: str, database: int) -> Redis:
-    url = environment.get(variable) or in_database(environment["REDIS_URL"], database)
+    url = choose_url(environment, variable, database)
     return Redis.from_url(url, socket_timeout=2 * RENEW_S, socket_connect_timeout=2)
 
 

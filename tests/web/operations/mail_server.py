@@ -38,7 +38,7 @@ class Inbox:
         return {mail["To"]: mail for mail in self.mails}
 
 
-def serve_inbox(settings):
+def serve_inbox(settings, scheme="smtp", tls=None):
     def check(server, session, envelope, mechanism, login):
         is_right = login.password == PASSWORD.encode()
         if inbox.hangs_up and not is_right:
@@ -50,10 +50,14 @@ def serve_inbox(settings):
     held = socket.create_server(("127.0.0.1", 0))
     thread = threading.Thread(target=loop.run_forever, daemon=True)
     thread.start()
-    starting = loop.create_server(lambda: SMTP(inbox, **options), sock=held)
+    at_once, on_request = (tls, None) if scheme == "smtp+ssl" else (None, tls)
+    starting = loop.create_server(
+        lambda: SMTP(inbox, tls_context=on_request, **options), sock=held, ssl=at_once
+    )
     server = asyncio.run_coroutine_threadsafe(starting, loop).result()
-    settings.MAIL_HOST, port = held.getsockname()
-    settings.MAILERS = {"default": MailServer(settings.MAIL_HOST, port, "academy", PASSWORD).mailer}
+    settings.MAIL_HOST, port = "localhost" if tls else "127.0.0.1", held.getsockname()[1]
+    mailer = MailServer(settings.MAIL_HOST, port, "academy", PASSWORD, scheme).mailer
+    settings.MAILERS = {"default": mailer}
     settings.SITE_URL, settings.DEFAULT_FROM_EMAIL = SITE, "Academy <academy@example.org>"
     yield inbox
     loop.call_soon_threadsafe(server.close)

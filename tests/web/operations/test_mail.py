@@ -133,6 +133,44 @@ def test_an_announcement_reaches_the_members_who_want_it(
     assert "2 sent" in as_user(instructor).get(address).content.decode()
 
 
+@pytest.mark.quick
+@pytest.mark.parametrize("name", ["Dept. of CS", "Müller, J.", "CS: labs [1]"])
+def test_a_sender_needs_no_quotes(inbox, alice, settings, name):
+    assert mail_server.format_sender(f'"{name}" <a@x.org>') == f'"{name}" <a@x.org>'
+    settings.DEFAULT_FROM_EMAIL = mail_server.format_sender(f"{name} <a@x.org>")
+    mailings.send_resets("alice")
+    [sender] = inbox.delivered()[alice.email]["From"].addresses
+    assert (sender.display_name, sender.addr_spec) == (name, "a@x.org")
+
+
+@pytest.mark.quick
+def test_what_is_no_sender_is_noticed_at_the_start():
+    texts = ("", "Academy", "a@", "a@x.org, b@x.org", "ü@x.org")
+    assert [mail_server.format_sender(text) for text in texts] == [""] * len(texts)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("address", ["\N{LATIN SMALL LETTER DOTLESS I}@x.org", "a..b@x.org"])
+def test_an_address_that_cannot_be_written_fails_once(inbox, person, address):
+    person("ivan", email=address)
+    mailings.send_resets("ivan")
+    assert inbox.delivered() == {}
+    message = Message.objects.get()
+    assert (message.state, message.answer) == ("failed", "The address is not valid.")
+    assert not outbox.send.jobs.exists()
+
+
+@pytest.mark.quick
+def test_a_long_link_to_unsubscribe_is_not_encoded(
+    inbox, alice, taught, as_user, instructor, settings
+):
+    settings.SITE_URL = f"https://{'distributed-systems.' * 4}example.org"
+    page = f"/classes/{taught(alice).pk}/announcements/"
+    as_user(instructor).post(page, {"subject": "Room", "text": "B 12"})
+    headers = dict(inbox.delivered()[alice.email].raw_items())
+    assert headers["List-Unsubscribe"] == f"<{settings.SITE_URL}/accounts/mail/>"
+
+
 def test_mail_outlasts_every_kind_of_outage(inbox, alice, settings):
     usual = dict(settings.MAILERS["default"]["OPTIONS"])
     mailings.send_resets("alice")

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from functools import partial
 from urllib.parse import urlsplit
 
+from academy.runtime.mail_server import format_sender
 from academy.runtime.site_address import read_origin
 
 ON, OFF = ("1", "true", "yes", "on"), ("0", "false", "no", "off")
@@ -76,7 +77,7 @@ def read_url(schemes: tuple[str, ...], value: str) -> str:
 
 
 def read_sender(value: str) -> str:
-    if "@" not in value:
+    if not format_sender(value):
         raise InvalidValue("a mail address, such as academy@example.org")
     return value
 

@@ -14,6 +14,7 @@ from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.servers import executables
 from academy.operations.launch.servers.executables import POSTGRESQL_MAJOR_MIN
 from academy.runtime.log_masking import MASK, masked
+from academy.runtime.redis_addresses import relax_checks
 
 ANSWER_S = 5
 CHUNKS = "REDIS_CHUNKS_URL"  # may be a server of its own, which holds no queue
@@ -65,7 +66,9 @@ def check_redis(url: str, name: str = "REDIS_URL") -> None:
         raise LaunchError(f"{name} should look like {expected}, and is {masked(url)}. {REMEDY}")
     timeouts: Any = {"socket_timeout": ANSWER_S, "socket_connect_timeout": ANSWER_S}
     try:
-        with redis.Redis.from_url(url, retry=Retry(NoBackoff(), 0), **timeouts) as client:
+        with redis.Redis.from_url(
+            relax_checks(url), retry=Retry(NoBackoff(), 0), **timeouts
+        ) as client:
             client.ping()
             found: Any = client.info()
     except (redis.RedisError, OSError, ValueError, TypeError) as error:
