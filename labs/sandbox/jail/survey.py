@@ -9,7 +9,10 @@ import json
 import sys
 from contextlib import suppress
 
-EXTENSIONS = ("_bz2", "_decimal", "_hashlib", "_blake2", "_lzma", "_uuid", "pyexpat", "zlib")
+EXTENSIONS = (  # all that link to a library, except `_tkinter`, which needs a display
+    *("_blake2", "_bz2", "_curses", "_curses_panel", "_dbm", "_decimal", "_gdbm", "_hashlib"),
+    *("_lzma", "_sqlite3", "_ssl", "_uuid", "_zstd", "pyexpat", "readline", "zlib"),
+)
 LIBRARIES_OF_WHEELS = ("libpthread.so.0",)
 
 

@@ -70,6 +70,14 @@ time.sleep(20)
     assert start(source).receive() == {"environment": [], "random_hashes": 0}
 
 
+def test_the_modules_that_link_to_a_library_work(start):
+    source = """
+import bz2, compression.zstd, curses.panel, lzma, readline, sqlite3, ssl
+say(sum=sqlite3.connect(":memory:").execute("SELECT 1 + 1").fetchone()[0])
+"""
+    assert start(source).receive() == {"sum": 2}
+
+
 def test_only_the_listed_modules_can_be_imported(start):
     source = "import msgspec, labs.engine.errors; say(); import labs.engine.rng"
     jail = start(source, modules=("msgspec", "labs.engine.errors"))
