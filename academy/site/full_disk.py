@@ -11,11 +11,15 @@ MESSAGE = (
 )
 
 
+def is_disk_full() -> bool:
+    return any(disk.is_full() for disk in measure_disks(settings.LOCAL_DIR))
+
+
 def explain_full_disk(error: BaseException | None) -> str:
     """Returns the message for the user, or "" if the error has another cause. A full disk can also
     stop PostgreSQL, and then the error says only that the connection failed.
     """
     is_database_error = isinstance(error, OperationalError | InterfaceError)
-    if is_database_error and any(disk.is_full() for disk in measure_disks(settings.LOCAL_DIR)):
+    if is_database_error and is_disk_full():
         return MESSAGE
     return MESSAGE if is_space_error(error) else ""

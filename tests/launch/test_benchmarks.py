@@ -17,7 +17,7 @@ def test_every_page_and_action_of_a_term_is_measured(data):
         command, env=environment(data), capture_output=True, text=True, timeout=900
     )
     assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]
-    result = json.loads(done.stdout[done.stdout.index("{\n") :])
+    result = json.loads(done.stdout)
     assert result["requests"]["log in"]["hashes"] > 1
     assert {
         "student /",

@@ -1,11 +1,12 @@
 """When a drill fails. `.ci/run` plays one."""
 
+from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
 
 from academy.operations.bench.player import Player, Seen
-from academy.operations.drill import report
+from academy.operations.drill import main, report, site
 
 KEPT = {"accepted": 9, "lost": 0, "doubled": 0}
 LEDGER = dict.fromkeys(("commands", "answers", "receipts"), KEPT) | {
@@ -40,6 +41,14 @@ def test_a_drill_passes_where_everything_was_kept_and_came_back():
 )
 def test_any_harm_fails_a_drill(harm):
     assert fails(**harm)
+
+
+def test_a_site_that_never_starts_is_not_reported_as_lost_data(monkeypatch, capsys):
+    monkeypatch.setattr(main, "small_disk", lambda directory: nullcontext(False))
+    monkeypatch.setattr(site, "command_line", lambda *_: ["false"])
+    assert main.main(["--json"]) == 2
+    said = capsys.readouterr()
+    assert (said.out, "did not start" in said.err) == ("", True)
 
 
 def test_a_command_counts_as_answered_by_a_chunk_that_comes_while_it_is_sent_again():

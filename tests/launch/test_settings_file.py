@@ -7,6 +7,7 @@ import runpy
 import stat
 
 import pytest
+import yaml
 
 from academy.operations import cli
 from academy.operations.install import site_data
@@ -120,6 +121,16 @@ def test_a_command_uses_the_database_of_the_running_site(path, data, monkeypatch
         assert django_command.run(["manage.py", "backup"]) == "postgresql:///current"
 
 
+@pytest.mark.parametrize("command", ["tables roster", "questions read", "content read"])
+def test_reading_a_file_needs_no_servers_even_while_they_start(path, data, monkeypatch, command):
+    monkeypatch.setattr(django_command, "django", lambda argv: 0)
+    monkeypatch.delattr(django_command, "run_with_servers")
+    del os.environ["DATABASE_URL"]
+    assert django_command.run(["manage.py", *command.split()]) == 0
+    with data.lock("up"):
+        assert django_command.run(["manage.py", *command.split()]) == 0
+
+
 @pytest.mark.parametrize(
     ("command", "function"),
     [
@@ -155,6 +166,25 @@ def test_site_url_is_enough_unless_hosts_or_https_are_set(path, variables, is_de
     for name in ("SESSION_COOKIE_SECURE", "SECURE_SSL_REDIRECT", "SECURE_HSTS_SECONDS"):
         assert bool(made[name]) == is_derived
     assert made["ALLAUTH_TRUSTED_PROXY_COUNT"] == 0
+
+
+@pytest.mark.filterwarnings("ignore:'academy.settings' found in sys.modules")
+@pytest.mark.parametrize(
+    ("address", "given", "count"),
+    [
+        ("127.0.0.1:8000", "", 1),
+        ("[::1]:80", "", 1),
+        ("127.0.0.1:8000", "0", 0),
+        ("0.0.0.0:8000", "", 0),
+        ("8000", "", 0),
+        ("192.0.2.7:80", "2", 2),
+    ],
+)
+def test_compose_trusts_one_proxy_while_its_port_is_on_loopback(path, address, given, count):
+    web = yaml.safe_load((ROOT / "compose.yaml").read_text())["services"]["web"]
+    assert web["ports"] == [f"{web['environment']['PUBLISHED_ADDRESS']}:8000"]
+    os.environ |= {"PUBLISHED_ADDRESS": address, "TRUSTED_PROXY_COUNT": given}
+    assert runpy.run_module("academy.settings")["ALLAUTH_TRUSTED_PROXY_COUNT"] == count
 
 
 @pytest.mark.parametrize(

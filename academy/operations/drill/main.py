@@ -4,7 +4,7 @@ Then it reports what the class saw and which of its data the site kept.
 The class is simulated. The site is real and is started with `manage.py up`, as anybody starts it.
 The exit code is 1 if data that the site accepted is lost or stored twice, if a run that is computed
 again differs from what was shown, if pages or labs are not back within a minute, or if a log holds
-a password, a session or the secret of a link.
+a password, a session or the secret of a link. It is 2 if the drill could not begin.
 """
 
 import argparse
@@ -12,17 +12,24 @@ import asyncio
 import json
 import sys
 import tempfile
+from contextlib import redirect_stdout
 from pathlib import Path
 
 from academy.operations.bench.main import between
 from academy.operations.drill import report
 from academy.operations.drill.site import KINDS, LAUNCHER, Site, small_disk
 from academy.operations.drill.students import School
-from academy.operations.launch.terminal import say
+from academy.operations.launch.errors import LaunchError
+from academy.operations.launch.terminal import complain, say
 
 CALM_S = 4  # at work, before the first failure and between two
+FIRST_START_S_MAX = 900  # it migrates and imports the course, perhaps on a busy machine
 BACK_S_MAX = 60
 FULL_S = 8  # how long the disk stays full
+
+
+class NotBegun(Exception):
+    """Nothing was made to fail yet, so this says nothing about the site's recovery."""
 
 
 def main(arguments: list[str]) -> int:
@@ -43,9 +50,14 @@ def main(arguments: list[str]) -> int:
     with (
         tempfile.TemporaryDirectory(prefix="academy-drill-") as directory,
         small_disk(Path(directory)) as is_small,
+        redirect_stdout(sys.stderr if options.json else sys.stdout),
     ):
         chosen = options.only or [*KINDS, LAUNCHER, "disk"]
-        found = asyncio.run(drill(Path(directory), options.students, chosen, is_small))
+        try:
+            found = asyncio.run(drill(Path(directory), options.students, chosen, is_small))
+        except NotBegun as error:
+            complain(f"The drill could not begin. {error}")
+            return 2
     print(json.dumps(found, indent=2) if options.json else report.text(found), flush=True)
     return 1 if report.is_bad(found) else 0
 
@@ -56,9 +68,12 @@ async def drill(
     site = Site(directory / "site")
     school = School(site, students)
     try:
-        await site.start()
-        say(f"{students} students log in and begin to work.")
-        await school.begin()
+        try:
+            await site.start(FIRST_START_S_MAX)
+            say(f"{students} students log in and begin to work.")
+            await school.begin()
+        except LaunchError as error:
+            raise NotBegun(error) from error
         failures = []
         for what in chosen:
             if what == "disk" and not is_small:

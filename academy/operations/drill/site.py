@@ -49,7 +49,7 @@ class Site:
         self.environment = {**kept, "ACADEMY_LOCAL": str(local), "BACKUP_KEEP": "0"}
         self.launcher: subprocess.Popen[bytes] | None = None
 
-    async def start(self) -> None:
+    async def start(self, wait_s: float = READY_S) -> None:
         command = command_line("up", "--port", str(self.port))
         self.local.mkdir(parents=True, exist_ok=True)
         with (self.local.parent / "up.log").open("ab") as log:
@@ -61,7 +61,7 @@ class Site:
                 stderr=log,
                 start_new_session=True,
             )
-        deadline = time.monotonic() + READY_S
+        deadline = time.monotonic() + wait_s
         while not await asyncio.to_thread(self.ready):
             if self.launcher.poll() is not None or time.monotonic() > deadline:
                 said = (self.local.parent / "up.log").read_text(errors="replace")

@@ -26,6 +26,7 @@ import json
 import os
 import secrets
 import shutil
+import tempfile
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -86,7 +87,11 @@ class DataDirectory:
 
     def secret_key(self) -> str:
         if not self.secret_key_file.exists():
-            write_private(self.secret_key_file, secrets.token_urlsafe(50) + "\n")
+            # Of two first commands at once, both must end up with the same key.
+            with tempfile.NamedTemporaryFile("w", dir=self.path) as new:
+                print(secrets.token_urlsafe(50), file=new, flush=True)
+                with contextlib.suppress(FileExistsError):
+                    os.link(new.name, self.secret_key_file)
         return self.secret_key_file.read_text().strip()
 
     def has_key(self, key: str) -> bool:

@@ -28,6 +28,7 @@ WITHOUT_SERVERS = {
     "diffsettings",
     "questions",
     "startapp",
+    "tables",
 }
 # These only read a file, so they run without Django's setup. Each names the app that has it.
 WITHOUT_APPS = {
@@ -50,10 +51,11 @@ def run(argv: list[str]) -> int:
     ):
         return django(argv)
     data.wait_while_abandoned()
-    if data.locked():
+    needs_servers = not (name in WITHOUT_SERVERS or find_lone_app(argv))
+    if data.locked() and (needs_servers or data.running()):
         return join(data, argv)
     data.path.mkdir(parents=True, exist_ok=True)
-    if name in WITHOUT_SERVERS or find_lone_app(argv):
+    if not needs_servers:
         os.environ.setdefault("SECRET_KEY", data.secret_key())
         return django(argv)
     return run_with_servers(data, name, argv)

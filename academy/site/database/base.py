@@ -18,11 +18,13 @@ from datetime import UTC, datetime
 from typing import Any
 
 from django.db.backends.postgresql import base, operations
-from psycopg import Error
+from psycopg import Error, OperationalError, pq
 from psycopg.abc import Buffer
 from psycopg.adapt import Loader
+from psycopg.conninfo import make_conninfo
 from psycopg_pool import ConnectionPool
 
+from academy.site.full_disk import is_disk_full
 from academy.web import lock_waits
 from labs import clock
 
@@ -60,7 +62,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
             pool_options["connection_class"] = lock_waits.Connection
 
     def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
-        connection = super().get_new_connection(conn_params)
+        connection = self.take_connection(conn_params)
         if self.pool is None:
             return connection
         try:
@@ -69,11 +71,19 @@ class DatabaseWrapper(base.DatabaseWrapper):
         except Error:
             self.pool.drain()
             self.pool.putconn(connection)
-            return super().get_new_connection(conn_params)
+            return self.take_connection(conn_params)
         except BaseException:  # such as a task's time limit: the pool must not lose the connection
             self.pool.putconn(connection)
             raise
         return connection
+
+    def take_connection(self, conn_params: dict[str, Any]) -> Any:
+        """The pool waits for a server that restarts, but one on a full disk will not come back."""
+        if self.pool and not self.pool.get_stats()["pool_available"] and is_disk_full():
+            address = {name: conn_params.get(name) for name in ("host", "port", "user", "dbname")}
+            if pq.PGconn.ping(make_conninfo(connect_timeout=2, **address).encode()) != pq.Ping.OK:
+                raise OperationalError("PostgreSQL has stopped, and the disk is full.")
+        return super().get_new_connection(conn_params)
 
     def _configure_connection(self, connection: Any) -> Any:
         # A pooler greets its client with a process id of its own invention.

@@ -23,8 +23,10 @@ from academy.monitoring import snapshots, tasks, workers
 from academy.monitoring.alerts import mail, state, watcher
 from academy.monitoring.alerts.watcher import check_site
 from academy.monitoring.templatetags.alerts import list_warnings
+from academy.operations.launch.ports import free_port
 from academy.runtime.disk_space import GB
 from academy.site import health
+from academy.site.database.base import DatabaseWrapper
 from academy.web import page_queue
 from labs.live import stream
 from labs.models import Poster
@@ -179,6 +181,13 @@ def test_one_mail_each_goes_out_while_both_servers_are_down(server, monkeypatch)
         assert ask_status() == (503, "warning\n")
 
 
+def test_an_address_that_cannot_be_written_stops_no_other_mail(server, person):
+    person("ali", email="al\N{LATIN SMALL LETTER DOTLESS I}@example.org", is_superuser=True)
+    server.free = GB
+    assert (server.run(3), server.inbox.mails[0]["To"]) == ([LOW], "root@example.org")
+    assert state.load_state().mail_error == "The address is not valid."
+
+
 def test_only_mail_that_failed_is_sent_again(server, person, settings):
     person("ada", email="ada@example.org", is_superuser=True)
     server.free, server.inbox.refusals = GB, {"ada@example.org": "450 Try later"}
@@ -260,6 +269,18 @@ def test_a_save_blames_the_disk_only_if_that_is_the_cause(server, error, free, s
             client = Client(raise_request_exception=False, headers={"Accept": accept})
             response = client.post("/accounts/guest/")
         assert (response.status_code, "disk is full" in response.text) == (status, status == 507)
+
+
+def test_nothing_waits_for_a_server_that_a_full_disk_has_stopped(server):
+    pool = {"min_size": 1, "timeout": 0.01}
+    given = connection.settings_dict | {"PORT": free_port(), "OPTIONS": {"pool": pool}}
+    stopped = DatabaseWrapper(given, alias="stopped")
+    try:
+        for server.free, words in ((GB, "couldn't get a connection"), (0, "the disk is full")):
+            with pytest.raises(psycopg.OperationalError, match=words):
+                stopped.get_new_connection(stopped.get_connection_params())
+    finally:
+        stopped.close_pool()
 
 
 def test_expired_sessions_and_the_oldest_posters_are_deleted(db, monkeypatch):

@@ -184,7 +184,9 @@ def test_administrators_are_warned_until_a_retry_passes(machine, as_user, admini
     assert "academy_backup_failed 1.0" in operator.get("/metrics").text
     machine.free = 50 * GB
     assert stay_awake(130) == ["05 05:20"]
-    assert " old</b>, and it passed a test restore" in operator.get("/monitoring/").text
+    page = operator.get("/monitoring/").text
+    assert " old</b>, and it passed a test restore" in page
+    assert "Keep a copy of the backups' key" in page
     assert "academy_backup_age_seconds 600.0" in operator.get("/metrics").text
     check_site()
     travel(MINUTE, tick=False)
