@@ -9,6 +9,7 @@ import shutil
 import sys
 import tempfile
 from collections.abc import Callable
+from contextlib import redirect_stdout
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -32,6 +33,7 @@ USAGE = """usage: manage.py bench stream [--players N ...] [--seconds S] [--spee
        manage.py bench reading [--students N] [--within S] [--seconds S]
        manage.py bench real [--lab SLUG] [--times N]
        manage.py bench requests [--students N] [--times N] [--paper exam|quiz] [--only REGEX]
+           [--size term|third-year]
        manage.py bench sandbox [--times N]
        manage.py bench schedules [SLUG ...] [--runs N] [--only GLOB] [--keep]
        manage.py bench shortcuts [--times N]"""
@@ -59,7 +61,9 @@ def main(arguments: list[str]) -> int:
 
         asked = ["--students", str(options.students)]
         first = vars(classroom().parse_args(asked)) if options.students else None
-        print(json.dumps(idle_site.measure(options.after, options.seconds, first), indent=2))
+        with redirect_stdout(sys.stderr):
+            measured = idle_site.measure(options.after, options.seconds, first)
+        print(json.dumps(measured, indent=2))
         return 0
     if what == "stream":
         return max(on_a_site(what, vars(options) | {"players": one}) for one in options.players)
@@ -70,6 +74,7 @@ def on_a_site(what: str, options: dict[str, Any]) -> int:
     proxy = nginx.find_program() if options.get("nginx") else None
     open_files.raise_limit()  # for the simulated students and the proxy
     with (
+        redirect_stdout(sys.stderr),  # the site's lines; the benchmark is a child and prints itself
         tempfile.TemporaryDirectory(prefix="academy-bench-") as directory,
         site(
             DataDirectory(Path(directory)),
@@ -288,6 +293,13 @@ def requests() -> argparse.ArgumentParser:
         "--times", type=between(int, 1, 300), default=20, help="how many students take a turn"
     )
     add_paper(parser, "quiz")
+    parser.add_argument(
+        "--size",
+        choices=["term", "third-year"],
+        default="term",
+        help="third-year: compare the rows that everyday pages and periodic tasks read with one "
+        "class, and with ten classes and 3,000 guests",
+    )
     parser.add_argument(
         "--only",
         type=check_pattern,

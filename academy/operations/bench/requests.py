@@ -49,6 +49,7 @@ def main() -> int:
     application = load_site()
     from academy.accounts.models import User
     from academy.operations.bench.survey.actions import measure_actions
+    from academy.operations.bench.survey.growth import compare_years
     from academy.operations.bench.survey.pages import Pages
     from academy.operations.bench.survey.probe import Probe
     from academy.operations.bench.term.building import build_class
@@ -57,6 +58,10 @@ def main() -> int:
     school_class, probe = build_class(students), Probe(options["only"])
     student = User.objects.get(username="student-0")
     pages = Pages(probe, school_class, student)
+    if options["size"] == "third-year":
+        rows = compare_years(pages)
+        print(format_rows({"students": students, "growth": rows, "failed": probe.failures}))
+        return 1 if probe.failures else 0
     survey = {
         "pages": pages.measure_all(),
         "actions": measure_actions(probe, school_class, student),

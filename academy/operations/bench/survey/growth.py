@@ -1,0 +1,140 @@
+"""Counts the rows that PostgreSQL reads for the everyday pages and the periodic tasks, first with
+one class and then in the site's third year. Unlike a time, that does not depend on the machine.
+"""
+
+import re
+import uuid
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import timedelta
+from random import Random
+
+from celery import current_app
+from django.conf import settings
+from django.db import connection
+from django.db.models import Max
+from django.utils import timezone
+
+from academy.jobs import worker
+from academy.jobs.models import Job
+from academy.lti import grades
+from academy.operations.bench.student import AttemptPage, chosen
+from academy.operations.bench.survey.pages import Pages
+from academy.operations.bench.survey.probe import Row, measure, open_client, roll_back
+from academy.operations.bench.term import lms, opening, third_year
+
+EVERYDAY = re.compile(
+    r"^/([\w-]+/)?(\?.*)?$"  # the pages of the menu
+    r"|^/lessons/<number>/(page/<page_id>/)?$"
+    r"|^/classes/<pk>/((gradebook|progress|plan|insight|quizzes|gallery|people|exams/<exam_id>)/)?$"
+    r"|^/(quizzes/<name>|attempts/<pk>|classes/<pk>/insight/<schedule>)/ quiz$|/live/ exam$"
+    r"|^/(studio/shop|exercises/<slug>|labs/<slug>|accounts/login)/$|/shared/<key>/$|\.ics$"
+)
+VISITED = re.compile(r"^/(search|labs|studio|concepts|exercises|lessons/<number>(/page/.*)?)/$")
+READ_SO_FAR = """SELECT relname, seq_tup_read + coalesce(idx_tup_fetch, 0)
+    FROM pg_stat_xact_user_tables"""
+SKIPPED_TASKS = ("back-up", "export-traces")  # which write files, or call another server
+
+
+@contextmanager
+def count_rows() -> Iterator[Counter[str]]:
+    """Fills the counter, by table, when the block ends. Use it inside a transaction."""
+    read: Counter[str] = Counter()
+    with connection.cursor() as cursor:
+        cursor.execute("SET LOCAL max_parallel_workers_per_gather = 0")  # they count separately
+        before = Counter(dict(cursor.execute(READ_SO_FAR).fetchall()))
+        yield read
+        read.update(Counter(dict(cursor.execute(READ_SO_FAR).fetchall())) - before)
+
+
+def compare_years(pages: Pages) -> dict[str, Row]:
+    """Each figure is a pair, for one class and for ten. What has grown most comes first."""
+    first = Survey(pages).measure_all()
+    third_year.age_site(pages.school_class)
+    return pair_rows(first, Survey(pages).measure_all())
+
+
+def pair_rows(first: dict[str, Row], third: dict[str, Row]) -> dict[str, Row]:
+    rows = {}
+    for name, one in first.items():
+        ten = third[name]
+        added = (ten["read"] - one["read"]).most_common(1)
+        rows[name] = {
+            "ms": [one["ms"], ten["ms"]],
+            "queries": [one["queries"], ten["queries"]],
+            "rows": [one["read"].total(), ten["read"].total()],
+            "ratio": round(max(1, ten["read"].total()) / max(1, one["read"].total()), 1),
+            "grown_table": added[0][0] if added else None,
+        }
+    return dict(sorted(rows.items(), key=lambda entry: -entry[1]["ratio"]))
+
+
+class Survey:
+    """Does everything twice, and rolls it back. The second time counts."""
+
+    def __init__(self, pages: Pages) -> None:
+        self.pages, self.probe = pages, pages.probe
+        self.rows: dict[str, Row] = {}
+
+    def measure_all(self) -> dict[str, Row]:
+        self.request_pages()
+        for _ in range(2):
+            self.take_exam()
+        self.run_tasks()
+        return {name: row for name, row in self.rows.items() if self.probe.is_selected(name)}
+
+    @contextmanager
+    def record(self, name: str) -> Iterator[None]:
+        with count_rows() as read, measure() as row:
+            yield
+        self.rows[name] = row | {"read": read}
+
+    def request_pages(self) -> None:
+        for route, label, path in self.pages.addresses:
+            clients = self.pages.choose_clients(route) if EVERYDAY.search(label) else {}
+            if VISITED.search(label):
+                clients |= {"visitor": open_client()}
+            for role, client in clients.items():
+                if not self.probe.is_selected(name := f"{role} {label}"):
+                    continue
+                with roll_back():
+                    if self.probe.send(client, "get", path)[0]["status"] == 200:
+                        with self.record(name):
+                            client.get(path).getvalue()
+
+    @roll_back()
+    def take_exam(self) -> None:
+        school_class, client = self.pages.school_class, self.pages.clients["student"]
+        exam = school_class.quiz_schedules.filter(quiz__title=opening.EXAM)
+        end = timezone.now() + timedelta(hours=2)
+        exam.update(opens_at=end - timedelta(hours=3), due_at=end, closes_at=end, attempts_max=2)
+        begin = f"/quizzes/{exam.get().quiz.name}/begin/"
+        with self.record("exam: begin"):
+            path = client.post(begin, {"class": school_class.pk})["Location"]
+        with self.record("exam: open"):
+            page = AttemptPage(client.get(path).content.decode())
+        number, question = next(one for one in enumerate(page.questions, 1) if one[1].fields)
+        answer = chosen(question, Random(1))  # noqa: S311
+        answer |= {f"q{number}-rev": str(question.revision), "event": str(uuid.uuid4())}
+        with self.record("exam: save an answer"):
+            saved = client.post(f"{path}drafts/", answer, headers={"Accept": "application/json"})
+        assert saved.status_code == 200, saved.status_code
+
+    def run_tasks(self) -> None:
+        """The first run deletes what has expired, of which a site with one class has nothing."""
+        current_app.loader.import_default_modules()
+        for name, entry in settings.CELERY_BEAT_SCHEDULE.items():
+            if name in SKIPPED_TASKS or not self.probe.is_selected(f"task: {name}"):
+                continue
+            with roll_back(), lms.activate_platform():
+                runs = ["first run", "again"] if name.startswith("expire") else ["", ""]
+                for run in runs:
+                    last = Job.objects.aggregate(pk=Max("pk", default=0))["pk"]
+                    passbacks = grades.passback.jobs.filter(
+                        pk__gt=last, due_at__lte=timezone.now() + timedelta(seconds=1)
+                    )
+                    with self.record(f"task: {name}, {run}".removesuffix(", ")):
+                        current_app.tasks[entry["task"]].run()
+                        while name == "sweep-lms-grades" and worker.run_next(passbacks):
+                            pass
