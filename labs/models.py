@@ -79,6 +79,7 @@ class Run(models.Model):
         indexes = [
             models.Index(fields=["owner", "place", "-created_at"]),
             models.Index(fields=["owner", "-used_at"]),
+            models.Index(fields=["used_at"], condition=models.Q(name=""), name="unnamed_runs"),
         ]
         ordering = ["-created_at"]
 

@@ -17,6 +17,7 @@ from inspect import signature
 from typing import Any, Self
 
 import psycopg
+from django.contrib.postgres.expressions import ArraySubquery
 from django.db import (
     DEFAULT_DB_ALIAS,
     NotSupportedError,
@@ -178,6 +179,15 @@ def match_any(field: str, keys: Any, sql_type: str) -> Func:
     return Func(
         F(field), keys, template=template, arg_joiner=" = ANY(", output_field=BooleanField()
     )
+
+
+def match_few(field: str, rows: QuerySet[Any], sql_type: str) -> Func:
+    """A filter like `field__in=rows`, for rows that are a small part of a table that only grows.
+
+    PostgreSQL lists their keys first and then follows its indexes. For a join, it would often
+    rather scan the whole table, with the rows of all earlier classes.
+    """
+    return match_any(field, ArraySubquery(rows.order_by().values("pk")), sql_type)
 
 
 def take_first[Row](rows: list[Row]) -> Row | None:

@@ -10,6 +10,7 @@ key.
 import datetime
 import secrets
 from contextlib import suppress
+from itertools import batched
 from typing import Any
 
 from allauth.core.exceptions import ImmediateHttpResponse
@@ -17,8 +18,7 @@ from allauth.core.ratelimit import consume_or_429
 from django.contrib import messages
 from django.contrib.auth import login
 from django.db import IntegrityError, transaction
-from django.db.models import F
-from django.db.models.functions import Coalesce, TruncDate
+from django.db.models import Q
 from django.dispatch import Signal
 from django.http import HttpRequest
 from django.utils import timezone
@@ -192,17 +192,14 @@ def move_rows(relation: Any, guest: User, user: User) -> None:
 def idle_guests(days: int = IDLE_DAYS) -> Any:
     """Guests not seen for `days` days."""
     since = timezone.now().date() - datetime.timedelta(days=days)
-    return (
-        User.objects.filter(is_guest=True)
-        .annotate(idle_since=Coalesce(F("seen_on"), TruncDate("date_joined")))
-        .filter(idle_since__lt=since)
-    )
+    is_idle = Q(seen_on__lt=since) | Q(seen_on=None, date_joined__date__lt=since)
+    return User.objects.filter(is_idle, is_guest=True)
 
 
 def expire_guests(days: int = IDLE_DAYS) -> int:
     """Delete them, a few at a time so that no transaction is long. Returns how many."""
     expired = 0
-    while ids := list(idle_guests(days).values_list("pk", flat=True)[:200]):
-        User.objects.filter(pk__in=ids, is_guest=True).delete()
+    for ids in batched(idle_guests(days).values_list("pk", flat=True), 200, strict=False):
+        idle_guests(days).filter(pk__in=ids).delete()
         expired += len(ids)
     return expired

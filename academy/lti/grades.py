@@ -7,7 +7,8 @@ a cell's scores in order and lets an outage cost one request for each retry. It 
 
 A change enqueues the job after its commit, since the job's row would otherwise make a whole class
 wait for each other's marking. `sweep` makes up for a process that dies in between, and notices
-scores whose time of release has come and work that has become missing.
+scores whose time of release has come and work that has become missing. It leaves out a class
+that has ended, whose changes are still sent as they happen.
 """
 
 import time
@@ -27,6 +28,7 @@ from academy.jobs.retry_policy import Failed
 from academy.lti import content, delivery, line_items, outbox, results
 from academy.lti.models import Course, LineItem, Score
 from academy.lti.protocol import claims, services
+from academy.quizzes.schedules import running_classes
 from academy.site.refusals import Refused
 
 State = Score.State
@@ -36,6 +38,10 @@ SWEEP_S = 300  # the sweep skips a queued job, so that job must not sleep any lo
 
 def connected() -> QuerySet[Course]:
     return Course.objects.filter(platform__is_active=True).exclude(school_class=None)
+
+
+def select_running() -> QuerySet[Course]:
+    return connected().filter(school_class__in=running_classes.select_running())
 
 
 def ask_for(courses: Iterable[int]) -> None:
@@ -62,7 +68,7 @@ def class_saved(sender: Any, instance: Any, **kwargs: Any) -> None:
 
 def sweep() -> None:
     """Leaves a job that is waiting for its retry alone."""
-    courses = connected().filter(school_class__archived_at=None, line_items__is_active=True)
+    courses = select_running().filter(line_items__is_active=True)
     queued = {int(key) for key in passback.jobs.values_list("key", flat=True)}
     ask_for(set(courses.values_list("pk", flat=True)) - queued)
 

@@ -11,7 +11,7 @@ def sweep_grades() -> None:
 
 @shared_task
 def sync_rosters() -> None:
-    courses = grades.connected().filter(school_class__archived_at=None)
+    courses = grades.select_running()
     for course in courses:
         rosters.ask_for(course)
     grades.ask_for_links(courses)

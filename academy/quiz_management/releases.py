@@ -18,6 +18,7 @@ from academy.quizzes.marking import waiting_answers
 from academy.quizzes.models import OVER, Attempt, Mode, QuizSchedule
 from academy.quizzes.models.schedules import Results
 from academy.quizzes.schedules import policy, rule_warnings
+from academy.quizzes.schedules.running_classes import select_running
 from labs import clock
 
 DELAY_MAX = timedelta(days=7)  # after the closing, before instructors are offered a release
@@ -193,7 +194,8 @@ def select_unreminded() -> QuerySet[QuizSchedule]:
         school_class=OuterRef("school_class"),
         submitted_at__gt=OuterRef("reminded_at"),
     )
-    return select_unreleased().filter(Q(reminded_at=None) | Exists(later))
+    running = select_unreleased().filter(school_class__in=select_running())
+    return running.filter(Q(reminded_at=None) | Exists(later))
 
 
 def list_ready(schedules: QuerySet[QuizSchedule]) -> list[Turnout]:

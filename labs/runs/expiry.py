@@ -3,6 +3,7 @@ last look; this is about their logs.
 """
 
 from datetime import timedelta
+from itertools import batched
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
@@ -32,9 +33,10 @@ def expire_runs(days: int = IDLE_DAYS) -> int:
 
     A shared copy is kept with its name, or while its link is followed.
     """
-    idle = select_disposable().filter(name="", used_at__lt=timezone.now() - timedelta(days=days))
-    expired = 0
-    while ids := list(idle.values_list("pk", flat=True)[:BATCH]):
+    is_idle, expired = Q(name="", used_at__lt=timezone.now() - timedelta(days=days)), 0
+    idle = Run.objects.filter(is_idle).order_by().values_list("pk", flat=True)
+    for batch in batched(idle, BATCH, strict=False):
+        ids = list(select_disposable().filter(is_idle, pk__in=batch).values_list("pk", flat=True))
         Run.objects.filter(pk__in=ids).delete()
         expired += len(ids)
     return expired

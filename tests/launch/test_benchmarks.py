@@ -9,15 +9,20 @@ from academy.runtime.paths import command_line
 from tests.launch.running_site import environment
 
 pytestmark = pytest.mark.full
+SMALL_TABLES = 600  # rows, as of the classes' 180 assessments, which PostgreSQL prefers to scan
+
+
+def measure(data, *options):
+    command = command_line("bench", "requests", "--times", "1", *options)
+    done = subprocess.run(
+        command, env=environment(data), capture_output=True, text=True, timeout=1800
+    )
+    assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]
+    return json.loads(done.stdout)
 
 
 def test_every_page_and_action_of_a_term_is_measured(data):
-    command = command_line("bench", "requests", "--students", "6", "--times", "1")
-    done = subprocess.run(
-        command, env=environment(data), capture_output=True, text=True, timeout=900
-    )
-    assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]
-    result = json.loads(done.stdout)
+    result = measure(data, "--students", "6")
     assert result["requests"]["log in"]["hashes"] > 1
     assert {
         "student /",
@@ -27,3 +32,13 @@ def test_every_page_and_action_of_a_term_is_measured(data):
     } <= result["pages"].keys()
     assert result["actions"]["regrade a question: apply, in the worker"]["queries"] > 0
     assert len(result["not_reached"]["not found"]) < 25
+
+
+def test_the_third_year_reads_what_the_first_did(data):
+    growth = measure(data, "--students", "40", "--size", "third-year")["growth"]
+    assert {"student /", "instructor /classes/<pk>/", "exam: begin"} <= growth.keys()
+    assert growth.pop("task: sweep-lms-grades")["ratio"] < 4.5  # three classes are running
+    for name, row in growth.items():
+        one, ten = row["rows"]
+        if "backlog" not in name:
+            assert ten <= 2 * one + SMALL_TABLES, (name, row)

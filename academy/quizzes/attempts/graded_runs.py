@@ -17,6 +17,6 @@ def match_graded_runs() -> Q:
     is_begun = Q(Exists(begun.filter(run=OuterRef("pk"))))
     is_branch = Q(Exists(begun.filter(run__place=OuterRef("place"))), origin=Run.Origin.BRANCH)
     # Homework has a copy of any other run, but its mark names the student's own recording.
-    marks = GradeEvent.objects.filter(own).alias(run_id=KT("facts__run"))
+    marks = GradeEvent.objects.filter(own, facts__has_key="run").alias(run_id=KT("facts__run"))
     is_named = Exists(marks.filter(run_id=Cast(OuterRef("pk"), TextField())))
     return is_begun | is_branch | Q(is_named, host=Run.Host.REAL)

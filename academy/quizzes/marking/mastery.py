@@ -23,10 +23,10 @@ from django.db.models.fields.json import KeyTextTransform, KeyTransform
 
 from academy.accounts.models import User
 from academy.quizzes.marking import marks
-from academy.quizzes.models import OVER, Attempt, EndReason, GradeEvent, ResponseEvent
+from academy.quizzes.models import OVER, Attempt, AttemptItem, EndReason, GradeEvent, ResponseEvent
 from academy.quizzes.schedules import policy
 from academy.quizzes.schedules.visibility import list_being_written
-from labs.queries import compile_once, match_any
+from labs.queries import compile_once, match_any, match_few
 from lessons.access.snapshots import use_snapshot
 from lessons.concepts import own_concepts
 from lessons.content.concepts import Concept
@@ -170,8 +170,9 @@ def _list_events(attempts: list[UUID]) -> QuerySet[GradeEvent, Any]:
         "concepts": F("item__question_version__concepts"),
         "corrected": Q(page_slot=None) & is_changed,
     }
+    items = AttemptItem.objects.filter(match_any("attempt", attempts, "uuid"))
     return (
-        GradeEvent.objects.filter(match_any("item__attempt", attempts, "uuid"))
+        GradeEvent.objects.filter(match_few("item", items, "bigint"))
         .annotate(**columns)
         .order_by("item__attempt__submitted_at", "pk")
         .values_list("item", "kind", "fraction", "points_max", *columns, named=True)

@@ -463,6 +463,9 @@ class GradeEvent(Log):
     class Meta:
         ordering = ["item", "pk"]
         default_permissions = ()
+        indexes = [
+            models.Index(fields=["item"], condition=Q(facts__has_key="run"), name="marks_of_runs")
+        ]
         constraints = [
             models.UniqueConstraint(
                 fields=["response", "question_version", "grader_version"],

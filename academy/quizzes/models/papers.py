@@ -27,6 +27,11 @@ class PreparedPaper(models.Model):
 
     class Meta:
         default_permissions = ()
+        indexes = [
+            models.Index(
+                fields=["schedule"], condition=models.Q(is_claimed=False), name="papers_in_stock"
+            )
+        ]
 
     def __str__(self) -> str:
         return f"paper {self.pk}"

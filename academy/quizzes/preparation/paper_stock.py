@@ -11,6 +11,7 @@ from academy.quizzes.attempts import papers
 from academy.quizzes.attempts.papers import Recipe
 from academy.quizzes.models import Attempt, Mode, PreparedItem, PreparedPaper, QuizSchedule, State
 from academy.quizzes.schedules import policy
+from academy.quizzes.schedules.running_classes import match_in_term
 from lessons.item_bank import dealing, question_store, selection, variant_stock
 from lessons.models import VariantStock
 from lessons.questions.trials import SURVEY_RUNS
@@ -23,7 +24,7 @@ RUNS_PER_STUDENT = 4  # half of the runs are for practice, and some give the sam
 def select_upcoming() -> QuerySet[QuizSchedule]:
     """Those that may be open to somebody within `AHEAD`."""
     at = policy.now()
-    opens, lasts = Q(opens_at=None), Q(closes_at=None)
+    opens, lasts = Q(opens_at=None), Q(match_in_term("school_class__"), closes_at=None)
     for owner in ("", "section_dates__", "overrides__"):
         opens |= Q(**{f"{owner}opens_at__lt": at + AHEAD})
         lasts |= Q(**{f"{owner}closes_at__gt": at})
@@ -97,7 +98,7 @@ def sweep(upcoming: list[QuizSchedule]) -> None:
     unclaimed = PreparedPaper.objects.filter(is_claimed=False)
     discard(unclaimed.exclude(schedule__in=upcoming))
     has_attempt = Exists(Attempt.objects.filter(pk=OuterRef("pk")))
-    discard(PreparedPaper.objects.filter(~has_attempt, is_claimed=True))
+    discard(PreparedPaper.objects.filter(~has_attempt, is_claimed=True, schedule__in=upcoming))
     running = Attempt.objects.filter(state=State.IN_PROGRESS)
     unused = (~Exists(rows.filter(pk=OuterRef("paper"))) for rows in (unclaimed, running))
     PreparedItem.objects.filter(*unused).delete()

@@ -13,6 +13,7 @@ from academy.jobs.models import Job
 from academy.jobs.queue import Again, job_kind
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.preparation import paper_stock
+from academy.quizzes.schedules.running_classes import select_running
 from academy.quizzes.signals import exams_coming
 from labs import clock
 from labs.engine.errors import LabError
@@ -120,11 +121,13 @@ def stock_pages() -> None:
 def stock_set_quizzes() -> None:
     """Also runs at each start, because an upgrade can outdate every prepared run."""
     versions = variant_stock.select_simulated()
-    uids = {uid for one in QuizSchedule.objects.select_related("quiz") for uid in one.uids}
+    schedules = QuizSchedule.objects.filter(school_class__in=select_running()).select_related(
+        "quiz"
+    )
+    uids = {uid for one in schedules for uid in one.uids}
     variant_stock.order_runs(versions.filter(question__uid__in=uids), variant_stock.RUNS_MAX)
-    pinned = QuizSchedule.objects.values_list("kept_versions", flat=True)
     kept = QuestionVersion.objects.filter(
-        pk__in={pk for by_uid in pinned for pk in by_uid.values()},
+        pk__in={pk for one in schedules for pk in one.kept_versions.values()},
         question__in=versions.values("question"),
     )
     variant_stock.order_runs(kept.select_related("question"), variant_stock.RUNS_MAX)

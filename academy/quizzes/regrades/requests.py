@@ -61,6 +61,7 @@ from academy.quizzes.regrades.question_changes import Change, Line
 from academy.quizzes.regrades.rules import is_quick
 from academy.quizzes.schedules import kept_questions, policy
 from academy.site.refusals import Refused
+from labs.queries import match_few
 from lessons.item_bank import question_store
 from lessons.models import Question, QuestionVersion
 from lessons.questions import registry
@@ -127,9 +128,10 @@ def offered(
     class were marked, and challenges that were met in a run that nobody chose. Marks by hand count
     only if they come from a rubric. With a `quiz`, offers that do not concern it may be missing.
     """
-    asked = AttemptItem.objects.filter(attempt__school_class=school_class, attempt__state__in=OVER)
+    attempts = school_class.attempts.filter(state__in=OVER)
     if quiz is not None:
-        asked = asked.filter(attempt__quiz=quiz)
+        attempts = attempts.filter(quiz=quiz)
+    asked = AttemptItem.objects.filter(match_few("attempt", attempts, "uuid"))
     if question is not None:
         asked = asked.filter(question_version__question=question)
     several = QuestionVersion.objects.filter(n__gt=1, corrects=None)

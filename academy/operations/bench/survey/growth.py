@@ -9,16 +9,17 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import timedelta
 from random import Random
+from unittest.mock import patch
 
 from celery import current_app
 from django.conf import settings
 from django.db import connection
-from django.db.models import Max
 from django.utils import timezone
 
 from academy.jobs import worker
-from academy.jobs.models import Job
 from academy.lti import grades
+from academy.lti.tasks import sweep_grades
+from academy.mail import outbox
 from academy.operations.bench.student import AttemptPage, chosen
 from academy.operations.bench.survey.pages import Pages
 from academy.operations.bench.survey.probe import Row, measure, open_client, roll_back
@@ -35,6 +36,7 @@ VISITED = re.compile(r"^/(search|labs|studio|concepts|exercises|lessons/<number>
 READ_SO_FAR = """SELECT relname, seq_tup_read + coalesce(idx_tup_fetch, 0)
     FROM pg_stat_xact_user_tables"""
 SKIPPED_TASKS = ("back-up", "export-traces")  # which write files, or call another server
+WITH_BACKLOG = ("expire-guests", "expire-runs")
 
 
 @contextmanager
@@ -122,19 +124,20 @@ class Survey:
         assert saved.status_code == 200, saved.status_code
 
     def run_tasks(self) -> None:
-        """The first run deletes what has expired, of which a site with one class has nothing."""
+        """A night's first run deletes what has expired, of which a new site has nothing."""
         current_app.loader.import_default_modules()
         for name, entry in settings.CELERY_BEAT_SCHEDULE.items():
-            if name in SKIPPED_TASKS or not self.probe.is_selected(f"task: {name}"):
+            if name in SKIPPED_TASKS or not self.probe.is_selected(label := f"task: {name}"):
                 continue
-            with roll_back(), lms.activate_platform():
-                runs = ["first run", "again"] if name.startswith("expire") else ["", ""]
-                for run in runs:
-                    last = Job.objects.aggregate(pk=Max("pk", default=0))["pk"]
-                    passbacks = grades.passback.jobs.filter(
-                        pk__gt=last, due_at__lte=timezone.now() + timedelta(seconds=1)
-                    )
-                    with self.record(f"task: {name}, {run}".removesuffix(", ")):
-                        current_app.tasks[entry["task"]].run()
-                        while name == "sweep-lms-grades" and worker.run_next(passbacks):
-                            pass
+            first = f"{label}, with a backlog" if name in WITH_BACKLOG else label
+            with roll_back(), lms.activate_platform(), patch.object(outbox, "is_on", lambda: True):
+                for row in (first, label):
+                    with self.record(row):
+                        run_task(entry["task"])
+
+
+def run_task(name: str) -> None:
+    """With the jobs that compare the grades of an LMS, because those do all of the sweep's work."""
+    current_app.tasks[name].run()
+    while name == sweep_grades.name and worker.run_next(worker.due([grades.passback])):
+        pass
