@@ -104,6 +104,7 @@ def test_tasks_read_no_rows_of_guests_runs_and_papers_that_stay(schedule):
     )
     with connection.cursor() as cursor:  # PostgreSQL would rightly scan tables as small as these
         cursor.execute("SET LOCAL enable_seqscan = off")
+        cursor.execute("ANALYZE accounts_user, labs_run, quizzes_attempt, quizzes_preparedpaper")
     for task in (expire_guests, expire_runs, tasks.order_papers):
         with count_rows() as read:
             task()
