@@ -144,3 +144,7 @@ def test_a_pass_is_not_claimed_for_a_design_that_fails(page, live_site):
     expect(heading).to_be_hidden()
     button(page, "Go back to that design").click()
     expect(item(page, "cache")).to_be_visible()
+    with page.expect_response("**/judge/") as asked:
+        button(page, "Test").click()
+    assert "The design meets" in asked.value.text(), "its verdict is known"
+    expect(heading).to_be_focused(**SIMULATED)

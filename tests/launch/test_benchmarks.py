@@ -1,4 +1,4 @@
-"""`bench requests` builds the class at the end of its term, and measures it."""
+"""The benchmarks that start a site of their own, in their smallest form."""
 
 import json
 import subprocess
@@ -12,13 +12,25 @@ pytestmark = pytest.mark.full
 SMALL_TABLES = 600  # rows, as of the classes' 180 assessments, which PostgreSQL prefers to scan
 
 
-def measure(data, *options):
-    command = command_line("bench", "requests", "--times", "1", *options)
+def run_bench(data, *arguments):
+    command = command_line("bench", *arguments)
     done = subprocess.run(
         command, env=environment(data), capture_output=True, text=True, timeout=1800
     )
     assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]
     return json.loads(done.stdout)
+
+
+def measure(data, *options):
+    return run_bench(data, "requests", "--times", "1", *options)
+
+
+def test_a_computer_room_gets_its_verdicts(data):
+    result = run_bench(data, "room", "--students=2", "--every=1", "--tasks", "echo", "shop-0")
+    for kind in ("programs", "designs"):
+        assert (result[kind]["passed"], result[kind]["failed"]) == (1, 2)
+        assert result[kind]["wait_s"]["p95"] > 0
+    assert result["cpu_s"]["worker-sandbox"] > 0
 
 
 def test_every_page_and_action_of_a_term_is_measured(data):

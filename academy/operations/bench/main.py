@@ -34,6 +34,7 @@ USAGE = """usage: manage.py bench stream [--players N ...] [--seconds S] [--spee
        manage.py bench real [--lab SLUG] [--times N]
        manage.py bench requests [--students N] [--times N] [--paper exam|quiz] [--only REGEX]
            [--size term|third-year]
+       manage.py bench room [--students N] [--every S] [--times N] [--tasks SLUG ...]
        manage.py bench sandbox [--times N]
        manage.py bench schedules [SLUG ...] [--runs N] [--only GLOB] [--keep]
        manage.py bench shortcuts [--times N]"""
@@ -310,6 +311,33 @@ def requests() -> argparse.ArgumentParser:
     return parser
 
 
+def room() -> argparse.ArgumentParser:
+    from academy.operations.bench.tries import list_default_tasks
+
+    parser = argparse.ArgumentParser(
+        prog="manage.py bench room",
+        description="Measure how long a computer room waits for verdicts on programs and designs.",
+    )
+    parser.add_argument("--students", type=between(int, 1, 300), default=60)
+    parser.add_argument(
+        "--every",
+        type=between(float, 1, 3600),
+        default=120,
+        help="seconds between two tests of one student, on average",
+    )
+    parser.add_argument(
+        "--times", type=between(int, 1, 100), default=3, help="how often each student tests"
+    )
+    parser.add_argument(
+        "--tasks",
+        nargs="+",
+        choices=sorted(set(list_default_tasks())),
+        metavar="SLUG",
+        help="the exercises and chapters that are dealt to the students in turn (all of them)",
+    )
+    return parser
+
+
 def shortcuts() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         prog="manage.py bench shortcuts",
@@ -408,6 +436,7 @@ PARSERS = {
     "reading": reading,
     "real": real,
     "requests": requests,
+    "room": room,
     "sandbox": sandbox,
     "schedules": schedules,
     "shortcuts": shortcuts,

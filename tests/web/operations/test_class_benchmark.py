@@ -2,16 +2,18 @@
 
 import uuid
 from contextlib import nullcontext
+from itertools import islice
 from random import Random
 from unittest.mock import Mock
 
 import pytest
 from django.utils import timezone
 
-from academy.operations.bench import announcements, classroom, exam, main, noise, student
+from academy.operations.bench import announcements, classroom, exam, main, noise, student, tries
 from academy.operations.bench.answers import audit, find_end_of_log
 from academy.operations.bench.open_page import OpenPage
 from academy.quizzes.attempts import answer_log, lifecycle
+from labs.exercises import registry
 from lessons.models import Quiz
 from tests.course import put_course
 
@@ -116,3 +118,10 @@ def test_a_saving_counts_only_if_it_stands_out_from_the_noise():
     assert noise.report_saving([ms - 5 for ms in plain], plain) == 50
     assert noise.report_saving([ms + 0.5 for ms in plain], plain) == "below the noise of 12"
     assert noise.report_saving([5], [10]) == "too few samples"
+
+
+def test_no_try_of_a_room_repeats_another_and_two_thirds_are_wrong():
+    programs = [one for n in range(2) for one in islice(tries.write_programs("echo", n), 6)]
+    designs = [str(one) for n in range(2) for one in islice(tries.draw_designs("shop-0", n), 6)]
+    assert len(set(programs)) == len(set(designs)) == 12
+    assert sum(one.startswith(registry.find("echo").reference.text) for one in programs) == 4
