@@ -39,8 +39,8 @@ test("after a rewind, old chunks are refused and new ones are taken", () => {
 });
 
 test("a rewind takes the marks of the old chunks off the timeline", () => {
-  const store = fillStore(0);
-  store.markOf = (/** @type {{ t_us: number }} */ event) => event.t_us;
+  const markOf = (/** @type {{ t_us: number }} */ event) => event.t_us;
+  const store = Object.assign(new Store(), { markOf });
   for (const index of [1, 2, 3]) store.add(makeChunk(index));
   assert.deepEqual(store.allMarks(), [5, 15, 25]);
   store.rewind(REWIND);

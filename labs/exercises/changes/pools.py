@@ -16,7 +16,9 @@ from labs.sandbox.student.programs import Trusted
 
 
 def find_alternative(exercise: Exercise) -> Trusted | None:
-    path = exercise.reference.path.with_name("alternative.py")
+    """In a folder of several exercises, `reference_NAME.py` has `alternative_NAME.py`."""
+    reference = exercise.reference.path
+    path = reference.with_name("alternative" + reference.name.removeprefix("reference"))
     return Trusted(path) if path.exists() else None
 
 

@@ -42,7 +42,9 @@ def test_a_copied_reference_is_found_unless_every_solution_looks_like_it():
     assert compare("raft-election", registry.find("raft-snapshots").reference.text) == 100
 
 
-@pytest.mark.parametrize("slug", ["lock", "register", "consumer", "cache", "raft-snapshots"])
+@pytest.mark.parametrize(
+    "slug", ["lock", "register", "consumer", "cache", "raft-election", "raft-snapshots"]
+)
 def test_another_right_solution_is_far_from_the_reference(slug):
     other = find_alternative(registry.find(slug))
     source = other.text if other else (OTHER_SOLUTIONS / "raft_plain.py").read_text()
