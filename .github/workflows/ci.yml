@@ -71,6 +71,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
+          fetch-depth: 0 # a test upgrades from an earlier commit
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:

@@ -2,6 +2,7 @@
 check, and files with other names are never rotated.
 """
 
+import zipfile
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -42,4 +43,17 @@ def rotate_upgrade_backups() -> None:
     for made_at, path in list_dated(UPGRADE_NAME, now, folder)[UPGRADES_KEPT:]:
         if now - made_at > UPGRADES_KEPT_FOR:
             with suppress(OSError):  # an old file must not keep the site from starting
+                path.unlink()
+
+
+def expire_clear_backups() -> None:
+    """The upgrade of an old database leaves its secrets in clear, so that the old release can
+    restore them. Such a backup is not among the newest that are kept for ever.
+    """
+    folder = get_folder().parent
+    if folder.with_name("upgrade.json").exists():  # an unfinished upgrade still needs it
+        return
+    for _, path in list_dated(UPGRADE_NAME, timezone.now() - UPGRADES_KEPT_FOR, folder):
+        with suppress(OSError, zipfile.BadZipFile):
+            if zipfile.Path(path, "secret_key").exists():
                 path.unlink()

@@ -39,6 +39,7 @@ CLEAN_UP_S = 30
 
 def back_up_if_due() -> str:
     """Returns the reason if it tried and failed."""
+    files.expire_clear_backups()
     if not settings.BACKUP_KEEP:
         return ""
     with try_advisory_lock("backup scheduler") as locked:

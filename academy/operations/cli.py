@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NoReturn
 
 from academy.operations.launch.errors import LaunchError, Stopped
-from academy.operations.launch.owner import work_as_owner
+from academy.operations.launch.owner import stays_root, work_as_owner
 from academy.operations.launch.terminal import complain, say
 from academy.runtime import open_files
 from academy.runtime.paths import COMMAND, INSTALLED, OWN_FOLDERS, data_directory
@@ -16,6 +16,7 @@ from academy.version import VERSION
 OWN = {
     "up": "start the site on this machine; Ctrl-C stops it",
     "install": "run the site as a service with HTTPS, on a Debian or Ubuntu server",
+    "rollback": "go back to the version before the last upgrade",
     "test": "run the tests, with throw-away servers",
     "start-lab": "write a small working lab into a new folder",
     "test-lab": "check the lab in a folder, and run its tests",
@@ -44,7 +45,7 @@ def main(argv: list[str]) -> int:
     try:
         argv = [*argv[:1], *take_data(argv[1:])]
         settle_own_folders()
-        if "".join(argv[1:2]) not in (*WITHOUT_A_SITE, "install"):  # which needs root
+        if "".join(argv[1:2]) not in WITHOUT_A_SITE and not stays_root(argv[1:]):
             work_as_owner(data_directory())
     except LaunchError as error:
         complain(f"{COMMAND}: {error}")
@@ -85,6 +86,10 @@ def dispatch(name: str, rest: list[str], argv: list[str]) -> int:
         from academy.operations.install import main as install
 
         return install.main(rest)
+    if name == "rollback":
+        from academy.operations.install import rollback
+
+        return rollback.main(rest)
     if name == "test":
         from academy.operations.testing import test_run
 

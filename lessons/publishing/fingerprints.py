@@ -29,7 +29,7 @@ def hash_files() -> str:
         *lesson_folders(),
     ]
     files = (path for folder in folders for path in list_files(folder))
-    paths = [sysconfig.get_path("purelib"), *files]
+    paths = [os.path.realpath(sysconfig.get_path("purelib")), *files]
     return hash_rows([sys.version, *map(str, folders), *map(describe_file, paths)])
 
 

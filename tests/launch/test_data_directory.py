@@ -4,6 +4,7 @@ import stat
 import subprocess
 import sys
 import time
+from contextlib import nullcontext
 
 import pytest
 
@@ -144,6 +145,16 @@ def test_told_to_it_removes_all_of_it(kept, capsys):
     assert not kept.path.exists()
     assert removal.main(["--yes"]) == 0
     assert "nothing to delete" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("options", [[], ["--with-backups"]])
+def test_nothing_is_removed_without_a_backup_unless_none_is_wanted(kept, monkeypatch, options):
+    (database := kept.elsewhere() / "postgresql/18").mkdir()
+    (database / "PG_VERSION").touch()
+    monkeypatch.setattr(removal, "command_line", lambda name: ["false"])
+    with nullcontext() if options else pytest.raises(LaunchError, match="nothing was deleted"):
+        removal.main(["--yes", *options])
+    assert database.exists() != bool(options)
 
 
 def test_a_note_that_names_another_directory_deletes_nothing_there(kept, tmp_path):

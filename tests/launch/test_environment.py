@@ -1,168 +1,215 @@
-"""manage.py's own part: when `.venv` counts as complete. (That it is made from nothing is what CI
-does each time.)
-"""
+"""How `manage.py` finds its Python and replaces its environment."""
 
-import importlib.util
+import fcntl
 import os
-import re
 import shutil
 import subprocess
 import sys
-from contextlib import redirect_stderr
+from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
 
+from academy.operations.launch import environments
+from academy.operations.launch.environments import PACKAGES, find_current, is_complete
 from academy.runtime.paths import ROOT
+from tests.launch.school_checkout import PYTHON, use_only, write_wheel
 
 
 @pytest.fixture
-def way_in(tmp_path, monkeypatch):
-    spec = importlib.util.spec_from_file_location("way_in", ROOT / "manage.py")
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    venv = tmp_path / ".venv"
-    (venv / "bin").mkdir(parents=True)
-    (venv / "bin" / "python").touch(mode=0o755)
+def venv(tmp_path, monkeypatch):
+    """A complete `.venv` that is itself an environment. Python and pip only pretend to run."""
     (tmp_path / "tests").mkdir()
     (tmp_path / "requirements.txt").write_text("a==1\n")
-    (tmp_path / "tests" / "requirements.txt").write_text("b==1\n")
-    for name, value in (
-        ("ROOT", tmp_path),
-        ("VENV", venv),
-        ("PYTHON", venv / "bin" / "python"),
-        ("UNFINISHED", venv / "unfinished"),
-    ):
-        monkeypatch.setattr(module, name, value)
-    return module
+    (tmp_path / "tests/requirements.txt").write_text("b==1\n")
+    monkeypatch.setattr(environments, "ROOT", tmp_path)
+    monkeypatch.setattr(environments, "VENV", venv := tmp_path / ".venv")
+    monkeypatch.setattr(environments, "SPACE_MB", 0)
+    monkeypatch.setattr(environments, "run", Mock(side_effect=pretend))
+    monkeypatch.setattr(environments, "signal", Mock())
+    monkeypatch.setattr(os, "sync", Mock())
+    pretend(PYTHON, "-m", "venv", venv)
+    (venv / "installed-site").write_text(environments.hash_requirements("site"))
+    (venv / PACKAGES / "own.py").touch()
+    (venv / "servers").mkdir()
+    return venv
 
 
-def install(way_in, wanted):
-    (way_in.VENV / f"installed-{wanted}").write_text(way_in.fingerprint(wanted))
+def pretend(python, _, module, *arguments):
+    if module == "venv":
+        (folder := arguments[0] / PACKAGES).mkdir(parents=True, exist_ok=True)
+        (arguments[0] / "bin").mkdir(exist_ok=True)
+        (arguments[0] / "bin/python").symlink_to(python)
+        (arguments[0] / "pyvenv.cfg").write_text(str(folder))
+    return True
 
 
-def test_an_environment_without_a_stamp_is_not_complete(way_in):
-    assert not way_in.complete("site")
+def require(text, **options):
+    (environments.ROOT / "requirements.txt").write_text(text)
+    environments.provide("site", lambda: iter([PYTHON]), **options)
+    return find_current()
 
 
-def test_an_installed_one_is_until_its_requirements_change(way_in):
-    install(way_in, "site")
-    assert way_in.complete("site")
-    assert not way_in.complete("tests")
-    (way_in.ROOT / "requirements.txt").write_text("a==2\n")
-    assert not way_in.complete("site")
+@pytest.mark.quick
+def test_an_environment_is_complete_for_the_requirements_that_it_was_built_for(venv):
+    assert is_complete(venv, "site") and not is_complete(venv, "tests")
+    assert require("a==1\n") == venv and not environments.run.called
+    environments.provide("tests", lambda: iter([PYTHON]))
+    assert is_complete(find_current(), "tests") and is_complete(find_current(), "site")
 
 
-def test_what_the_tests_need_contains_what_the_site_needs(way_in):
-    install(way_in, "tests")
-    assert way_in.complete("tests")
-    assert way_in.complete("site")
+@pytest.mark.parametrize("name", ["gone", "python3.16"])
+def test_an_environment_whose_python_was_removed_or_replaced_is_rebuilt(venv, name):
+    (venv.parent / "python3.16").touch(mode=0o755)
+    environments.replace_link(venv / "bin/python", venv.parent / name)
+    assert require("a==1\n") != venv and is_complete(venv, "site")
 
 
-def test_an_interrupted_installation_is_not_trusted(way_in):
-    install(way_in, "site")
-    way_in.UNFINISHED.touch()
-    assert not way_in.complete("site")
+@pytest.mark.quick
+def test_the_new_one_keeps_own_packages_and_servers_and_the_previous_one_stays(venv):
+    second = require("a==2\n")
+    assert (venv / "bin").resolve() == second / "bin" and (second / PACKAGES / "own.py").exists()
+    assert (second / "servers").resolve() == venv / "servers"
+    (venv.parent / "requirements.txt").write_text("a==1\n")
+    assert environments.go_back() == venv / "bin/python"
+    assert find_current() == venv / "env-first" and is_complete(venv, "site")
+    assert (venv / "previous").resolve() == second
 
 
-def test_an_environment_whose_python_is_gone_is_not_complete(way_in):
-    install(way_in, "site")
-    way_in.PYTHON.unlink()
-    assert not way_in.complete("site")
+@pytest.mark.parametrize("step", ["venv", "install"])
+def test_a_failed_build_changes_nothing(venv, step):
+    current = require("a==2\n")
+    before = sorted(venv.rglob("*"))
+    environments.run.side_effect = lambda *command: step not in command and pretend(*command)
+    with pytest.raises(SystemExit, match="could not"):
+        require("a==3\n")
+    assert find_current() == current and sorted(venv.rglob("*")) == before
 
 
-def test_an_environment_of_an_older_python_is_not_used(way_in):
-    install(way_in, "site")
-    assert way_in.complete("site")
-    (way_in.VENV / "lib/python3.11").mkdir(parents=True)
-    assert not way_in.is_usable()
+def test_an_interrupted_switch_is_finished_by_the_next_start(venv, monkeypatch):
+    with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
+        patch.setattr(Path, "rename", Mock(side_effect=KeyboardInterrupt))
+        require("a==2\n")
+    environments.run.reset_mock()
+    assert (venv / "bin").resolve().parent != require("a==2\n") == (venv / "bin").resolve().parent
+    assert not environments.run.called
 
 
-def test_after_a_new_python_it_is_rebuilt_or_one_line_says_how(way_in, monkeypatch):
-    def link_python(name):
-        (way_in.ROOT / name).touch(mode=0o755)
-        way_in.PYTHON.unlink()
-        way_in.PYTHON.symlink_to(way_in.ROOT / name)
-
-    (way_in.VENV / "lib/python3.15").mkdir(parents=True)
-    install(way_in, "site")
-    link_python("python3.15")
-    assert way_in.complete("site")
-    link_python("python3.16")
-    for name in ("works", "make", "install_with_uv", "work_as_owner"):
-        monkeypatch.setattr(way_in, name, Mock())
-    monkeypatch.setattr(way_in, "SPACE_MB", 0)
-    way_in.environment("site")
-    assert way_in.make.called
-
-    service = Mock(access=lambda *_: False, environ={"ACADEMY_COMMAND": "sudo academyctl"})
-    monkeypatch.setattr(way_in, "os", service)
-    monkeypatch.setattr(way_in, "sys", Mock(prefix=way_in.VENV, argv=[], exit=sys.exit))
-    with pytest.raises(SystemExit, match=r"version of Python.*: sudo python3 /\S+ install$"):
-        way_in.main()
+def test_older_environments_are_deleted_unless_a_process_runs_in_them(venv):
+    running = require("a==2\n")
+    folder = os.open(running, os.O_RDONLY)
+    fcntl.flock(folder, fcntl.LOCK_SH)
+    kept = {running, require("a==3\n"), require("a==4\n")}
+    assert set(venv.glob("env-*")) == kept
+    os.close(folder)
+    require("a==5\n")
+    assert not running.exists()
 
 
-def test_the_site_does_not_start_in_a_half_installed_environment(way_in, monkeypatch):
-    way_in.UNFINISHED.touch()
-    monkeypatch.setattr(way_in, "work_as_owner", Mock())
-    monkeypatch.setattr("academy.operations.cli.main", lambda argv: "It started.")
-    monkeypatch.setattr(way_in, "sys", Mock(prefix=way_in.VENV, argv=["", "up"], exit=sys.exit))
-    with pytest.raises(SystemExit, match="not fully installed"):
-        way_in.main()
+def test_a_new_python_keeps_pure_packages_and_names_the_compiled_ones(venv, capsys):
+    old = (venv / "lib/python3.15").rename(venv / "lib/python3.11") / "site-packages"
+    for name, tag in (("pure", "py3-none-any"), ("fast", "cp311-cp311-linux_x86_64")):
+        (old / f"{name}-1.dist-info").mkdir()
+        (old / f"{name}-1.dist-info/WHEEL").write_text(f"Tag: {tag}")
+
+    def run(*command):
+        if "uninstall" in command:
+            for name in command[command.index("--yes") + 1 :]:
+                shutil.rmtree(command[0].parents[1] / PACKAGES / f"{name}-1.dist-info")
+        return pretend(*command)
+
+    environments.run.side_effect = run
+    assert list(environments.list_packages(require("a==1\n") / PACKAGES)) == ["pure"]
+    assert capsys.readouterr().err.endswith(".venv/bin/pip: fast\n")
 
 
-def test_an_update_does_not_count_the_old_version_as_installed(way_in):
-    way_in.UNFINISHED.touch()
-    for name in ("a-2", "b-1"):
-        (folder := way_in.VENV / f"lib/python3/site-packages/{name}.dist-info").mkdir(parents=True)
-    os.utime(folder, (0, 0))
-    assert "1 of 2" in way_in.progress_of("Installing collected packages: a, b", 2)
+def test_a_build_needs_room(venv, monkeypatch):
+    monkeypatch.setattr(environments, "SPACE_MB", 10**12)
+    with pytest.raises(SystemExit, match=r"needs \d+ MB in .* MB are free"):
+        require("a==2\n")
 
 
-def test_an_installation_needs_room(way_in, monkeypatch):
-    monkeypatch.setattr(way_in, "SPACE_MB", 10**9)
-    with pytest.raises(SystemExit, match=r"installing needs .* MB on the disk of .* MB free"):
-        way_in.environment("site")
+def test_a_service_that_cannot_build_says_who_can(venv, monkeypatch):
+    monkeypatch.setenv("ACADEMY_COMMAND", "sudo academyctl")
+    monkeypatch.setattr(Path, "mkdir", Mock(side_effect=PermissionError))
+    with pytest.raises(SystemExit, match=r"To repair it, run: sudo python3 /\S+ install$"):
+        require("a==2\n")
 
 
-def test_a_failed_installation_says_why_and_leaves_nothing(way_in, monkeypatch):
-    way_in.PYTHON.unlink()
-    monkeypatch.setattr(way_in, "SPACE_MB", 0)
-    monkeypatch.setattr(way_in, "make", lambda: way_in.VENV.mkdir(exist_ok=True))
-    monkeypatch.setattr(
-        way_in, "pip", lambda: ["sh", "-c", "echo Collecting a; echo no such package; exit 1"]
+def test_a_python_behind_a_private_folder_is_not_public(data):
+    home = data.path.with_name("home")
+    home.mkdir(mode=0o700)
+    (home / "python").symlink_to("/bin/sh")
+    (link := home.with_name("python")).symlink_to(home / "python")
+    assert not environments.is_public(link)
+    home.chmod(0o711)
+    assert environments.is_public(link)
+
+
+def start_with_old_python(folder, path, *arguments):
+    """The checkout has only `manage.py`, and the Python that starts it says that it is 3.8."""
+    shutil.copy(ROOT / "manage.py", folder)
+    code = (
+        "import runpy, sys; sys.argv[0] = 'manage.py'; sys.executable = '/bin/false'; "
+        "sys.version_info, sys.version = (3, 8, 18), '3.8.18 (default)'; "
+        "runpy.run_path('manage.py', run_name='__main__')"
     )
-    with pytest.raises(SystemExit, match=r"failed; pip must reach PyPI.*no such package"):
-        way_in.environment("site")
-    assert not way_in.VENV.exists()
+    variables = {"PATH": str(path), "SUDO_USER": "alice"}
+    command = [PYTHON, "-c", code, *arguments]
+    return subprocess.run(command, cwd=folder, env=variables, capture_output=True, text=True)
 
 
-def test_a_full_disk_is_named(way_in, monkeypatch):
-    monkeypatch.setattr(way_in, "SPACE_MB", 0)
-    monkeypatch.setattr(way_in, "works", lambda command: True)
-    monkeypatch.setattr(
-        way_in,
-        "pip",
-        lambda: ["sh", "-c", "echo 'ERROR: [Errno 28] No space left on device'; exit 1"],
-    )
-    with pytest.raises(SystemExit, match=r"the disk filled up while installing"):
-        way_in.environment("site")
+@pytest.mark.parametrize("place", [".venv/bin/python", "path/python3.15"])
+def test_an_older_python_hands_over_to_3_15(tmp_path, place):
+    (tmp_path / place).parent.mkdir(parents=True)
+    (tmp_path / place).symlink_to(PYTHON)
+    (tmp_path / "academy.py").write_text("import sys; sys.exit(f'{sys.version[:4]} {sys.argv}')")
+    ended = start_with_old_python(tmp_path, tmp_path / "path", "backup", "a b")
+    assert ended.stderr == "3.15 ['manage.py', 'backup', 'a b']\n"
 
 
-def test_a_file_where_a_directory_should_be_is_named_with_what_to_do(way_in):
-    (way_in.ROOT / ".local").touch()
-    with pytest.raises(
-        SystemExit, match=r"/\.local is a file, and the site needs a directory .*Move the file away"
-    ):
-        way_in.environment("site")
+def test_without_3_15_it_says_how_to_get_it_and_repeats_the_command(tmp_path):
+    (tmp_path / "python3.15").symlink_to("/bin/false")  # as a version manager's shim would fail
+    said = start_with_old_python(tmp_path, tmp_path, "install", "--yes").stderr
+    assert said.startswith("manage.py: Academy needs Python 3.15, and this is 3.8.18. Install it")
+    assert said.endswith(": sudo python3 manage.py install --yes\n") and said.count("\n") == 1
+
+
+@pytest.mark.full
+def test_with_the_real_pip_scripts_follow_the_switch_and_a_private_python_is_replaced(data):
+    root, venv = data.path, data.path / ".venv"
+    for name in ("__init__", "operations/launch/environments", "operations/launch/owner"):
+        (copy := root / f"academy/{name}.py").parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(ROOT / copy.relative_to(root), copy)
+    shutil.copy(ROOT / "manage.py", root)
+    (root / "academy/operations/cli.py").write_text("def main(argv): pass")
+    (root / "home").mkdir(mode=0o700)
+    (root / "home/python3.15").symlink_to(PYTHON)
+    variables = use_only(root / "wheels")
+
+    def run(*command):
+        return subprocess.check_output(command, cwd=root, env=variables, text=True)
+
+    run(root / "home/python3.15", "-m", "venv", venv)
+    run(venv / "bin/pip", "install", write_wheel(root, "own"))
+    for version in ("1", "2", "3"):
+        write_wheel(root / "wheels", "library", version)
+        (root / "requirements.txt").write_text(f"library=={version}")
+        run(PYTHON, "manage.py", "up")
+        assert (run(venv / "bin/library"), run(venv / "bin/own")) == (f"{version}\n", "1.0\n")
+    assert str(venv) in run(venv / "bin/pip", "--version") and len(list(venv.glob("env-*"))) == 2
+    environments.replace_link(venv / "bin/python", root / "home/python3.15")
+    run(PYTHON, "manage.py", "install")
+    assert environments.is_public(venv / "bin/python") == environments.is_public(Path(PYTHON))
 
 
 @pytest.mark.needs("root")
 def test_root_works_as_the_account_whose_site_it_is(tmp_path):
     """What root made here would be closed to the owner from then on."""
     code = (
-        "import manage, os; manage.work_as_owner(); print(os.getresuid(), os.getresgid(), "
-        "os.getgroups())"
+        "import manage, os, sys, academy.operations.cli as cli; sys.argv[1:] = ['up']; "
+        "cli.main = lambda argv: print(os.getresuid(), os.getresgid(), os.getgroups()); "
+        "manage.IS_SYSTEM = True; manage.main()"
     )
     local = tmp_path / "local"
     local.mkdir()
@@ -189,113 +236,3 @@ def test_root_works_as_the_owner_of_the_data_that_it_names(tmp_path):
     )
     ended = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True)
     assert "(54321, 54321, 54321)" in ended.stdout, ended.stderr
-
-
-def test_a_checkout_that_cannot_be_written_is_named(way_in, monkeypatch):
-    # cannot be written, whoever tries
-    (way_in.ROOT / ".local" / "environment.lock").mkdir(parents=True)
-    with pytest.raises(
-        SystemExit, match=r"could not be made: .*This user must be able to write there"
-    ):
-        way_in.environment("site")
-
-
-def test_a_python_that_is_too_new_gets_one_sentence_before_anything_is_made(way_in, monkeypatch):
-    shutil.rmtree(way_in.VENV)
-    monkeypatch.setattr(way_in, "make", lambda: pytest.fail("it began to install"))
-    monkeypatch.setattr(way_in, "sys", Mock(version_info=(3, 16), version="3.16.0", exit=sys.exit))
-    with pytest.raises(SystemExit, match=r"needs Python 3.15, and this is 3.16.0; install"):
-        way_in.environment("site")
-
-
-def install_from(way_in, folder):
-    """With the real pip, which looks for packages in this folder only."""
-    pip = [sys.executable, "-m", "pip", "install", "--dry-run", "--no-cache-dir"]
-    way_in.run([*pip, "--no-index", "--find-links", str(folder), "rare-package==1.2"], 1)
-
-
-@pytest.mark.slow
-def test_a_package_with_wheels_for_other_systems_only_is_named(way_in, tmp_path):
-    (tmp_path / "rare_package-1.2-cp311-cp311-win_amd64.whl").touch()
-    with pytest.raises(SystemExit, match=r"no wheel of rare-package==1.2 for this Python on \w+ "):
-        install_from(way_in, tmp_path)
-
-
-def test_a_package_without_a_wheel_whose_source_does_not_build_is_named(way_in, tmp_path):
-    source = tmp_path / "rare_package-1.2"
-    source.mkdir()
-    (source / "pyproject.toml").write_text(
-        '[build-system]\nrequires = []\nbuild-backend = "backend"\nbackend-path = ["."]\n'
-    )
-    (source / "backend.py").write_text("raise SystemExit('error: no C compiler')")
-    shutil.make_archive(source, "gztar", tmp_path, source.name)
-    with pytest.raises(SystemExit, match=r"no wheel of rare_package==1.2 .* from source failed"):
-        install_from(way_in, tmp_path)
-
-
-def test_an_index_that_cannot_be_reached_is_not_taken_for_a_missing_wheel(way_in):
-    output = (
-        "WARNING: Retrying (Retry(total=0)) after connection broken by 'NewConnectionError'\n"
-        "ERROR: No matching distribution found for Django==5.2.20"
-    )
-    assert "pip must reach PyPI" in way_in.why_failed(output)
-
-
-def test_progress_is_shown_where_standard_error_is_no_terminal(way_in, monkeypatch, tmp_path):
-    """This pip goes on only when its last step was reported."""
-    monkeypatch.setattr(way_in, "PROGRESS_S", 0.01)
-    log = tmp_path / "stderr"
-    script = f"""
-        after() {{ for _ in $(seq 200); do grep -q "$1" {log} && return; sleep .05; done; exit 1; }}
-        echo 'Collecting Py_YAML==1'
-        after 'fetching, 1 of 2 packages'
-        echo 'Installing collected packages: Py_YAML, b'
-        mkdir -p {way_in.VENV}/lib/python3/site-packages/py_yaml-1.dist-info
-        after 'installing, 1 of 2 packages'
-    """
-    with log.open("w") as file, redirect_stderr(file):
-        way_in.run(["sh", "-c", script], 2)
-    assert re.fullmatch(r"( +\d+ s: \w+, \d of 2 packages\n)+", log.read_text())
-
-
-def test_uv_gets_the_index_certificate_and_wheels_that_pip_would_use(way_in):
-    listing = (
-        ":env:.cert='/new.pem'\n:env:.index-url=''\nglobal.cert='/old.pem'\n"
-        "global.find-links='\\n/a\\n/b'\nglobal.index-url='file:///all'\n"
-        "install.index-url='file:///mirror'\nlist.format='json'\n"
-    )
-    variables = way_in.translate_for_uv(listing)
-    assert variables["SSL_CERT_FILE"] == "/new.pem"
-    assert variables["UV_FIND_LINKS"] == "/a,/b"
-    assert variables["UV_INDEX_URL"] == "file:///mirror"
-
-
-@pytest.mark.parametrize(
-    "listing",
-    ["", ":env:.no-index='1'", "global.client-cert='/a'", "global.cert='/a'\nglobal.cert='/b'"],
-)
-def test_a_configuration_that_uv_might_not_follow_is_left_to_pip(way_in, listing):
-    assert not way_in.translate_for_uv(listing)
-
-
-@pytest.mark.parametrize(
-    ("uv", "steps"),
-    [("exit 0", "make"), ("exit 1", "make make pip"), (None, "make pip")],
-    ids=["works", "fails", "is not on the index"],
-)
-def test_pip_takes_over_in_an_empty_environment_unless_uv_works(way_in, monkeypatch, uv, steps):
-    script = f"""
-        if [ $1 = config ]; then echo ":env:.quiet='0'"; exit; fi
-        [ "{uv}" != None ] || exit 1
-        while [ $1 != --target ]; do shift; done
-        mkdir "$2/bin"; printf '#!/bin/sh\\n{uv}' > "$2/bin/uv"; chmod +x "$2/bin/uv"
-    """
-    done = []
-    way_in.PYTHON.unlink()
-    monkeypatch.setattr(way_in, "SPACE_MB", 0)
-    monkeypatch.setattr(way_in, "pip", lambda: ["sh", "-c", script, "pip"])
-    monkeypatch.setattr(way_in, "make", lambda: done.append("make"))
-    monkeypatch.setattr(way_in, "run", lambda *arguments: done.append("pip"))
-    way_in.environment("site")
-    assert done == steps.split()
-    assert {path.name for path in way_in.VENV.iterdir()} == {"bin", "installed-site"}

@@ -159,8 +159,8 @@ def test_migrating_by_hand_ends_the_failure(site, data):
     ("variables", "command"),
     [
         ({}, "python3 manage.py up --data {data} --port 81"),
-        ({"ACADEMY_COMMAND": "sudo academyctl"}, "sudo academyctl restore /b --replace"),
-        ({"ACADEMY_COMMAND": "/t/usr/local/bin/academyctl"}, "install --yes --prefix /t"),
+        ({"ACADEMY_COMMAND": "sudo academyctl"}, "manage.py install --yes --restore /b --replace"),
+        ({"ACADEMY_COMMAND": "/t/usr/local/bin/academyctl"}, "--prefix /t --restore /b --replace"),
         ({"ACADEMY_PYTHON": "system"}, "checkout --detach abc\n     docker compose build prepare"),
         ({"ACADEMY_PYTHON": "system", "KUBERNETES_SERVICE_HOST": "h"}, "delete job prepare"),
     ],

@@ -39,10 +39,17 @@ def prefix(data, monkeypatch):
     return data.path
 
 
+def link_release(layout, release):
+    release.mkdir()
+    (release / ".venv").symlink_to(sys.prefix)
+
+
 @pytest.fixture
 def install(prefix, monkeypatch):
     """Everything but starting the services."""
     monkeypatch.setattr(main, "start", lambda *_: None)
+    monkeypatch.setattr(main.releases, "locate", lambda layout: layout.releases / "this")
+    monkeypatch.setattr(main.releases, "build", link_release)
     usual = ["--prefix", str(prefix), "--https-port", str(free_port())]
     return lambda *arguments: main.main([*usual, *arguments])
 
@@ -122,6 +129,13 @@ def test_the_steps_say_whether_the_site_is_new(install, prefix, capsys):
     DataDirectory(prefix / DATA).secret_key()
     install("--domain", DOMAIN, "--dry-run")
     assert "keep the site" in capsys.readouterr().out
+
+
+def test_a_site_that_a_dry_run_may_not_look_into_is_not_called_new(data, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(os, "stat", Mock(side_effect=PermissionError))
+        step = main.site_data.describe_content(data)
+    assert step.startswith("keep the site")
 
 
 @pytest.mark.parametrize("options", [(), ("--upgrade",)])
@@ -211,7 +225,6 @@ def test_a_server_gets_only_what_it_lacks_and_starts_at_boot(monkeypatch):
     monkeypatch.setattr(programs, "run", lambda *command: ran.append(" ".join(command)))
     monkeypatch.setattr(programs, "find_account", lambda name: None)
     monkeypatch.setattr(server, "list_missing_packages", lambda layout: ["bubblewrap", "caddy"])
-    monkeypatch.setattr(server.compileall, "compile_dir", lambda *_, quiet: None)
     machine = server.Server(Layout(CHOICES))
     machine.prepare()
     with machine.start():

@@ -1,116 +1,196 @@
-"""`install --upgrade` in a scratch checkout: the next version refuses before the site stops."""
+"""The order of an upgrade and its ways back. `test_interrupted_upgrades.py` runs them for real."""
 
 import os
-import shutil
-import subprocess
-import sys
+import time
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
+from django.core.management.base import CommandError
 
-from academy.operations.install import main, preflight
-from academy.operations.install.layout import DATA
+from academy.backups.files import UPGRADE_NAME
+from academy.management.commands.rollback_plan import make_plan
+from academy.models import Preparation
+from academy.operations.install import main, releases, rollback, site_data
+from academy.operations.install.layout import DATA, SITE, Layout
+from academy.operations.install.options import load_choices
 from academy.operations.install.trial import Trial
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.errors import LaunchError
-from academy.operations.upgrade import checkout as git_questions
-from academy.runtime.paths import ROOT
-
-SETTING = "OFFER_EXPORTZ"  # which only the next version takes for a misspelling
-LAB = """import dataclasses
-import labs.parts.retired
-from labs.catalog.raft.lab import LAB
-LAB = dataclasses.replace(LAB, slug="own-raft")
-"""
-
-
-def git(folder, *words):
-    command = ["git", "-c", "user.name=Test", "-c", "user.email=test@example.org", *words]
-    return subprocess.check_output(command, cwd=folder, text=True).strip()
+from academy.operations.upgrade import checkout, previous
+from academy.operations.upgrade.previous import Plan
+from tests.launch.school_checkout import git
 
 
 @pytest.fixture
-def checkout(tmp_path, monkeypatch):
-    """It is one commit behind its upstream, which retires a module and knows a new misspelling."""
-    root = tmp_path / "academy"
-    skipped = shutil.ignore_patterns("archives", "text", "tests")
-    for name in ("academy", "labs", "lessons"):
-        shutil.copytree(ROOT / name, root / name, ignore=skipped)
-    for name in ("manage.py", "requirements.txt", ".gitignore"):
-        shutil.copy(ROOT / name, root)
-    (root / "labs/parts/retired.py").touch()
-    git(root, "init", "--quiet", "--initial-branch=next")
-    git(root, "add", "--all")
-    git(root, "commit", "--quiet", "--message=This version")
-    git(root, "branch", "--track", "main")
-    (root / "labs/parts/retired.py").unlink()
-    with (root / "academy/runtime/policy_names.py").open("a") as names:
-        names.write('NAMES += ("OFFER_EXPORTS",)\n')
-    with (root / "academy/operations/launch/configuration/variables.py").open("a") as variables:
-        variables.write('READERS["OFFER_EXPORTS"] = str\n')
-    git(root, "commit", "--quiet", "--all", "--message=The next version")
-    git(root, "checkout", "--quiet", "main")
-    for module in (main, preflight, git_questions):
-        monkeypatch.setattr(module, "ROOT", root)
-    return root
+def site(data, tmp_path, monkeypatch):
+    """A service that runs the code "A". Its releases are real, and its programs are mocks."""
+    site, root, prefix = Mock(), tmp_path / "checkout", data.path
+    site.data, site.lab = DataDirectory(prefix / DATA), root / "labs/own/__init__.py"
+    site.lab.parent.mkdir(parents=True)
+    (root / "pyvenv.cfg").touch()
+    monkeypatch.setattr(releases, "ROOT", root)
+    monkeypatch.setattr(releases, "FILES", ())
+    monkeypatch.setattr(releases, "sys", Mock(prefix=root))
+    monkeypatch.setattr(releases, "compileall", Mock())
+    monkeypatch.setattr(releases.environments, "CHECKOUT", root)
+    monkeypatch.setattr(releases.environments, "is_complete", Mock())
+    monkeypatch.setattr(os, "sync", Mock())
+    monkeypatch.setattr(Trial, "prepare", Mock())
+    monkeypatch.setattr(Trial, "require_room", Mock())
+    monkeypatch.setattr(Trial, "find_account", lambda self: None)
+    monkeypatch.setattr(Trial, "stop_site", site.stop)
+    monkeypatch.setattr(main, "start", site.start)
+    for name in ("check_release", "upgrade_database", "plan_rollback", "run_command"):
+        monkeypatch.setattr(site_data, name, getattr(site, name))
+    site.plan_rollback.return_value = Plan()
 
+    def start(*_):
+        site.data.last_start_file.touch()
+        os.utime(site.data.last_start_file, (time.time(),) * 2)  # finer than a file's own clock
 
-@pytest.fixture
-def site(data, monkeypatch):
-    site = DataDirectory(data.path / DATA)
-    site.path.mkdir(parents=True)
-    site.last_start_file.touch()
-    monkeypatch.setattr(Trial, "stop_site", Mock())
-    monkeypatch.setattr(os, "execv", Mock())
-    monkeypatch.setattr(main, "set_up", lambda *_: pytest.fail("The installation began."))
+    def install(code):
+        site.reset_mock()
+        site.lab.write_text(code)
+        main.main(["--prefix", str(prefix), "--domain", "a.example", "--yes"])
+
+    def read_links():
+        labs = (link / "labs/own/__init__.py" for link in (layout.previous, layout.current))
+        return "".join(lab.read_text() for lab in labs if lab.exists())
+
+    site.start.side_effect, site.install, site.read_links = start, install, read_links
+    site.list_calls = lambda: [name for name, *_ in site.method_calls]
+    install("A")
+    site.layout = layout = Layout(load_choices(prefix), prefix)
+    monkeypatch.setenv("ACADEMY_COMMAND", layout.typed)
     return site
 
 
-@pytest.fixture
-def install(data, site):
-    return lambda *more: main.main(["--prefix", str(data.path), "--domain", "a.example", *more])
+@pytest.mark.quick
+def test_a_release_is_checked_before_the_site_stops_and_current_only_after_its_migrations(site):
+    site.upgrade_database.side_effect = lambda *_: site.read_links() == "AA"
+    site.install("B")
+    assert site.list_calls()[:3] == ["check_release", "stop", "upgrade_database"]
+    assert site.read_links() == "AB"
+    site.install("B")
+    assert site.read_links() == "AB" and not site.upgrade_database.called
+    site.upgrade_database.side_effect = None
+    site.install("C")
+    assert site.read_links() == "BC" and len(list(site.layout.releases.iterdir())) == 4
 
 
-def test_the_next_version_checks_the_site_before_anything_changes(checkout, site, install):
-    def refuse(reason):
-        with pytest.raises(LaunchError, match=reason):
-            install("--upgrade", "--yes")
-        assert not Trial.stop_site.called and (checkout / "labs/parts/retired.py").exists()
-        assert not list(checkout.parent.glob("academy-upgrade-*"))
-
-    site.settings_file.write_text(f"{SETTING}=0\n")
-    refuse(f"line 1: {SETTING} is not a setting.*Did you mean OFFER_EXPORTS")
-    site.settings_file.write_text("")
-    lab = checkout / "labs/catalog/own_raft/__init__.py"
-    lab.parent.mkdir()
-    lab.write_text(LAB)
-    refuse("own_raft/__init__.py, line 2: .*labs.parts.retired")
-
-    lab.write_text(LAB.replace("import labs.parts.retired", ""))
-    Trial.stop_site.side_effect = (checkout / "labs/parts/retired.py").stat  # which is still there
-    install("--upgrade", "--yes")
-    assert Trial.stop_site.called and os.execv.called
-    assert git(checkout, "rev-parse", "main") == git(checkout, "rev-parse", "next")
+def test_a_refused_release_changes_nothing(site):
+    site.check_release.side_effect = LaunchError("A lab is broken.")
+    with pytest.raises(LaunchError, match="A lab is broken"):
+        site.install("B")
+    assert site.list_calls() == ["check_release"] and site.read_links() == "A"
 
 
-def test_new_requirements_never_reach_the_environment_of_the_running_site(tmp_path, monkeypatch):
-    (tmp_path / "old").mkdir()
-    (tmp_path / "old/own_package.py").touch()
-    (tmp_path / "requirements.txt").write_text("django==99\n")
-    monkeypatch.setattr(sys, "prefix", str(tmp_path / "old"))
-    assert preflight.provide_python(tmp_path) == Path(sys.executable).resolve()
-    assert (tmp_path / ".venv/own_package.py").exists() and not (tmp_path / ".venv").is_symlink()
+@pytest.mark.parametrize("backup", ["", "before.academy"])
+def test_a_failed_upgrade_starts_the_old_release_with_its_database(site, backup):
+    site.upgrade_database.return_value, site.plan_rollback.return_value = False, Plan(backup=backup)
+    with pytest.raises(LaunchError, match="was not upgraded"):
+        site.install("B")
+    assert site.list_calls()[-2:] == ["run_command" if backup else "plan_rollback", "start"]
+    assert site.read_links() == "AA"
+
+
+def test_the_way_back_stays_with_the_last_release_that_started(site):
+    site.upgrade_database.side_effect = KeyboardInterrupt
+    with pytest.raises(KeyboardInterrupt):
+        site.install("B")
+    began = site.layout.previous.lstat().st_mtime_ns
+    os.utime(site.data.last_start_file, (1, 1))
+    site.upgrade_database.side_effect = site.start.side_effect = None
+    site.install("B")
+    site.install("C")
+    assert site.read_links() == "AC" and site.layout.previous.lstat().st_mtime_ns == began
+
+
+def test_releases_are_forgotten_once_the_service_runs_from_elsewhere(site):
+    (site.layout.units / SITE).unlink()
+    site.install("B")
+    assert site.read_links() == "B" and not site.upgrade_database.called
+
+
+def test_two_installations_do_not_run_at_once(site):
+    with releases.lock(site.layout), pytest.raises(LaunchError, match="Another `install`"):
+        site.install("B")
+
+
+def test_going_back_names_the_lost_work_and_asks_first(site, monkeypatch, capsys):
+    with pytest.raises(LaunchError, match="No earlier version"):
+        rollback.main(["--yes"])
+    site.install("B")
+    site.plan_rollback.return_value = Plan(backup="b", made_at="noon", lost={"answers": 7, "x": 0})
+    monkeypatch.setattr("builtins.input", lambda prompt: "")
+    with pytest.raises(LaunchError, match="Nothing was changed"):
+        rollback.roll_back_service(is_confirmed=False)
+    assert "since noon is lost, including answers: 7." in capsys.readouterr().out
+    _, manage, *words = rollback.roll_back_service(is_confirmed=True)
+    assert Path(manage).parent == site.layout.previous.resolve()
+    assert words == ["install", "--yes", "--restore", f"{site.data.backups}/b", "--replace"]
+    site.plan_rollback.return_value = Plan(was_restored=True)
+    with pytest.raises(LaunchError, match="was restored since"):
+        rollback.roll_back_service(is_confirmed=True)
+
+
+def test_the_plan_has_the_first_backup_since_the_old_code_ran(
+    db, data, own_environment, admin_user
+):
+    now = datetime.now(UTC)
+    days = [now - timedelta(days=ago) for ago in range(7)]
+    names = {ago: days[ago].strftime(UPGRADE_NAME) for ago in (5, 3, 2)}
+    for name in names.values():
+        Preparation.objects.create(version="0.1.0", backup=f"/elsewhere/{name}")
+    assert make_plan(days[1]) == Plan()
+    with pytest.raises(CommandError, match="no longer there"):
+        make_plan(days[4])
+    (data.backups / names[3]).touch()
+    plan = make_plan(days[4])
+    assert (plan.backup, plan.lost["new accounts"], plan.was_restored) == (names[3], 1, False)
+    assert list(plan.lost.values()) == [0, 0, 0, 0, 0, 1]
+    (data.backups / days[0].strftime("replaced-%Y%m%d-%H%M%S.academy")).touch()
+    assert make_plan(days[1]).was_restored and not make_plan(days[4]).was_restored
+
+
+def test_under_up_the_previous_commit_is_the_last_older_one_that_ran(data, tmp_path, monkeypatch):
+    def at(second, *words):
+        monkeypatch.setenv("GIT_COMMITTER_DATE", f"{1_700_000_000 + second} +0000")
+        git(tmp_path, *words)
+        return git(tmp_path, "rev-parse", "--short=12", "HEAD")
+
+    def start(second):
+        previous.remember_previous(data)
+        data.last_start_file.touch()
+        os.utime(data.last_start_file, (1_700_000_000 + second,) * 2)
+
+    monkeypatch.setattr(checkout, "ROOT", tmp_path)
+    data.create(None)
+    git(tmp_path, "init")
+    commit = ("commit", "--allow-empty", "--message=Next")
+    first = at(0, *commit)
+    start(1)
+    assert previous.find_previous(data) is None
+    second = at(2, *commit)
+    start(3)
+    assert previous.find_previous(data).revision == first
+    at(4, *commit)
+    assert previous.find_previous(data).revision == second
+    start(5)
+    at(6, "checkout", "--detach", second)
+    start(7)
+    assert previous.find_previous(data).revision == second
 
 
 @pytest.mark.parametrize("is_running", [True, False])
-def test_after_a_pull_it_refuses_before_it_stops_the_site_or_else_shows_the_way_back(
-    site, install, monkeypatch, is_running
-):
+def test_a_service_that_was_stopped_for_a_pull_is_told_its_way_back(site, monkeypatch, is_running):
+    site.layout.current.unlink()
     monkeypatch.setattr(main, "find_old_revision", lambda data: "abc")
     monkeypatch.setattr(main, "is_running", lambda data: is_running)
-    monkeypatch.setattr(main.site_data, "run_command", lambda *_: "A lab is broken.")
+    site.check_release.side_effect = LaunchError("A lab is broken.")
     with pytest.raises(LaunchError, match="A lab is broken") as refusal:
-        install("--yes")
+        site.install("B")
     assert ("git checkout --detach abc" in str(refusal.value)) != is_running
-    assert not Trial.stop_site.called
+    assert not site.stop.called

@@ -87,15 +87,6 @@ def test_windows_gets_one_sentence(way_in):
     assert said.count("\n") == 1
 
 
-def test_an_old_python_gets_one_sentence_before_anything_that_it_cannot_run():
-    """Python 3.8 fails at annotations such as `list[str]`, which it evaluates."""
-    old = "sys.version_info, sys.version = (3, 8, 18), '3.8.18 (default)'"
-    code, said = pretending(old, f"{MANAGE[:-1]}, init_globals={{'list': object}})")
-    assert code == 1
-    assert said.startswith("manage.py: Academy needs Python 3.15, and this is 3.8.18;")
-    assert said.count("\n") == 1
-
-
 def test_accepted_connections_send_small_responses_at_once():
     with listen("127.0.0.1", 0) as held, socket.create_connection(held.getsockname()):
         accepted, _ = held.accept()

@@ -17,6 +17,7 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError, connection, transaction
 from django.db.migrations.executor import MigrationExecutor
 
+from academy.backups.files import expire_clear_backups
 from academy.jobs.advisory_lock import advisory_lock
 from academy.monitoring.workers import forget_workers
 from academy.operations.archive import versions
@@ -25,6 +26,7 @@ from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.processes import error_message
 from academy.operations.upgrade.attempt import Upgrade
 from academy.operations.upgrade.own_code import refuse_broken_code
+from academy.operations.upgrade.previous import remember_previous
 from academy.quizzes.preparation.tasks import stock_set_quizzes
 from academy.runtime.paths import HERE, TYPED, command_line
 from academy.site.database.roles import grant_jail_rights
@@ -61,6 +63,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         require_transactions()
         with advisory_lock("prepare"):  # several containers may start at once
+            remember_previous(DataDirectory())
             upgrade = Upgrade(DataDirectory(), self.stdout.write, options["retry"])
             self.migrate(upgrade)
             with upgrade.finish():
@@ -69,6 +72,7 @@ class Command(BaseCommand):
                 with nullcontext() if options["without_static"] else self.collect_meanwhile():
                     self.import_course(options["quick"])
                 stock_set_quizzes()
+        expire_clear_backups()
         forget_workers()
         if options["first_login"]:
             call_command("login_link", "--first-instructor", stdout=self.stdout)

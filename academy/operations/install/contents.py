@@ -1,21 +1,21 @@
 """The text of each file that `install` writes."""
 
 import shlex
-import sys
 from collections.abc import Mapping
 from pathlib import Path
 
 import msgspec
 
 from academy.operations.install.layout import ACCOUNT, CHOICES, PROXY, SITE, Layout
-from academy.runtime.paths import INSTALLED, ROOT, command_line
+from academy.operations.launch.environments import CHECKOUT
+from academy.runtime.paths import INSTALLED
 from academy.web.priorities import REPLY_S_MAX
 
 SERVERS_STOP_S = 90  # for the workers and PostgreSQL, after the last answer
 PROBE = "/static/css/tokens.css"  # a file, because it costs the site far less than any page
 NO_ANSWER = "The site is not answering. Wait a minute, and then reload this page."
 NO_PYTHON = "The site's Python is gone. " + (
-    "Install Academy again." if INSTALLED else f"Run: sudo python3 {ROOT}/manage.py install"
+    "Install Academy again." if INSTALLED else f"Run: sudo python3 {CHECKOUT}/manage.py install"
 )
 
 
@@ -40,7 +40,7 @@ Description=Academy
 Wants=network-online.target {PROXY}
 # At shutdown the order is reversed, so the proxy still delivers the last replies.
 After=network-online.target {PROXY}
-RequiresMountsFor={layout.choices.data} {ROOT}
+RequiresMountsFor={layout.choices.data} {layout.current}
 
 [Service]
 Type=notify
@@ -182,6 +182,6 @@ def render_command(layout: Layout) -> str:
 #!/bin/sh
 # Runs a command of manage.py on the installed site.
 export {" ".join(variables)}
-[ -x {sys.executable} ] || {{ echo {shlex.quote(NO_PYTHON)} >&2; exit 1; }}
-exec {shlex.join(command_line())} "$@"
+[ -x {layout.manage[0]} ] || {{ echo {shlex.quote(NO_PYTHON)} >&2; exit 1; }}
+exec {shlex.join(layout.manage)} "$@"
 """

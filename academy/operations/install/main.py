@@ -1,16 +1,19 @@
 """`manage.py install`: check, show the steps, ask, and only then change the machine."""
 
 import os
+import shutil
 import sys
 from argparse import Namespace
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from academy.operations.install import (
     contents,
     owned_files,
-    preflight,
     programs,
     proxy_check,
+    releases,
     site_data,
 )
 from academy.operations.install.layout import Layout
@@ -25,12 +28,13 @@ from academy.operations.install.trial import Trial
 from academy.operations.launch.configuration import login_policy, settings_file
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.django_command import is_running
+from academy.operations.launch.environments import CHECKOUT
 from academy.operations.launch.errors import LaunchError
-from academy.operations.launch.terminal import say
+from academy.operations.launch.terminal import ask_to_go_ahead, complain, say
 from academy.operations.upgrade.checkout import ask_git, find_old_revision
 from academy.operations.upgrade.record import Record, read_record
 from academy.operations.upgrade.report import build_for_service, indent
-from academy.runtime.paths import COMMAND, ROOT
+from academy.runtime.paths import COMMAND, INSTALLED, ROOT
 
 Machine = Server | Trial
 
@@ -55,41 +59,36 @@ def main(arguments: list[str]) -> int:
         for path, text in files.items():
             say(f"==> {path}\n{owned_files.seal(text)}")
     else:
-        check_site(machine, data, {layout.choices.url, (earlier or layout.choices).url}, options)
+        with explain_way_back(layout, data, options):
+            site_data.check_settings(data, {layout.choices.url, (earlier or layout.choices).url})
+            check_machine(machine, data, options)
     if options.check:
+        if data.last_start_file.exists() and not options.restore:
+            site_data.check_release(layout, ROOT)
         say("This version finds nothing to refuse. Nothing was changed.")
     elif options.upgrade:
-        upgrade(machine, arguments, options)
-    elif confirm(layout, list_steps(machine, data, files, options), options):
-        set_up(machine, data, files, options)
-        start(machine, data)
+        pull(layout, arguments, options)
+    else:
+        release = releases.locate(layout)
+        if confirm(layout, list_steps(machine, data, files, release, options), options):
+            return install(machine, data, files, release, options)
     return 0
 
 
-def check_site(
-    machine: Machine, data: DataDirectory, own_urls: set[str], options: Namespace
-) -> None:
-    old_revision = "" if options.check or options.upgrade else find_old_revision(data)
+@contextmanager
+def explain_way_back(layout: Layout, data: DataDirectory, options: Namespace) -> Iterator[None]:
+    """For a service that ran from the checkout itself, and was stopped before the pull."""
     try:
-        site_data.check_settings(data, own_urls)
-        check_machine(machine, data, options)
-        if (
-            (options.check or old_revision)
-            and data.last_start_file.exists()
-            and not options.restore
-        ):
-            site_data.check_own_code(machine.layout)
+        yield
     except LaunchError as error:
-        if not old_revision or is_running(data):
+        is_pulled = not (options.check or options.upgrade or layout.current.exists())
+        if not is_pulled or is_running(data) or not (revision := find_old_revision(data)):
             raise
-        # The operator has stopped the site and pulled the new version by hand.
-        way = build_for_service(
-            Record(old_schema="", old_revision=old_revision), machine.layout.typed
-        )
+        way = build_for_service(Record(old_schema="", old_revision=revision), layout.typed)
         advice = (
             "The site is stopped. Correct that and run `install` again, or start the old version:"
         )
-        lines = [str(error), advice, *indent(*way.enter, *way.old_code, *way.start)]
+        lines = [str(error), advice, *indent(*way.enter, *way.old_code)]
         raise LaunchError("\n".join(lines)) from None
 
 
@@ -105,10 +104,12 @@ def check_machine(machine: Machine, data: DataDirectory, options: Namespace) -> 
 
 
 def list_steps(
-    machine: Machine, data: DataDirectory, files: dict[Path, str], options: Namespace
+    machine: Machine, data: DataDirectory, files: dict[Path, str], release: Path, options: Namespace
 ) -> list[str]:
     choices = machine.layout.choices
     steps = machine.describe_preparation()
+    if release != machine.layout.current.resolve():
+        steps.append(f"switch to the release {release}" + f", a copy of {ROOT}" * (release != ROOT))
     steps += [f"write {path}" for path, text in files.items() if owned_files.read_own(path) != text]
     steps.append(f"set SITE_URL={choices.url} in {data.settings_file}")
     if options.restore:
@@ -126,49 +127,85 @@ def confirm(layout: Layout, steps: list[str], options: Namespace) -> bool:
     if options.dry_run:
         say("Nothing was changed.")
         return False
-    try:
-        if options.yes or input("Go ahead? [y/N] ").strip().lower() in ("y", "yes"):
-            return True
-    except EOFError:
-        say()
-    raise LaunchError("Nothing was changed. To go ahead, answer y or add --yes.")
+    ask_to_go_ahead(options.yes)
+    return True
 
 
-def upgrade(machine: Machine, arguments: list[str], options: Namespace) -> None:
-    """The site and its files stay as they are until the new code has accepted the site."""
+def pull(layout: Layout, arguments: list[str], options: Namespace) -> None:
+    """Then the new code installs itself. The site runs on meanwhile, from its release."""
     if not ask_git("rev-parse", "--abbrev-ref", "@{upstream}"):
         raise LaunchError(
-            f"{ROOT} is not on a branch that git can pull. Nothing was changed. Check out a branch "
-            "such as main, or update the code yourself and run `install` without --upgrade."
+            f"{ROOT} is not on a branch that git can pull. Nothing was changed. In {CHECKOUT}, "
+            "check out a branch such as main and run `python3 manage.py install --upgrade`, or "
+            "update the code yourself and leave out --upgrade."
         )
     steps = [
-        f"fetch the new version, and let a copy of it beside {ROOT} check your settings and labs",
-        "stop the site, if that check passes",
-        "install the new version and start it",
+        "pull the new version, and build and check its release while the site runs",
+        "stop the site, back it up and upgrade its database",
+        "start the new release, or the present one if that upgrade fails",
     ]
-    if confirm(machine.layout, steps, options):
+    if confirm(layout, steps, options):
         others = [word for word in arguments if not word.startswith("--up")]  # may be abbreviated
-        programs.run("git", "fetch", directory=str(ROOT))
-        revision = ask_git("rev-parse", "@{upstream}")
-        say("Checking the site with the new version.")
-        preflight.check_revision(revision, machine.layout, others)
-        machine.stop_site()
-        programs.run("git", "merge", "--ff-only", revision, directory=str(ROOT))
-        # Outside .venv, so that manage.py updates the requirements first.
+        os.umask(0o022)
+        programs.run("git", "pull", "--ff-only", "--no-rebase", directory=str(ROOT))
+        # Outside .venv, so that manage.py provides the new requirements first.
         python = Path(sys.executable).resolve()
         os.execv(python, (python, ROOT / "manage.py", "install", "--yes", *others))  # noqa: S606
 
 
-def set_up(
-    machine: Machine, data: DataDirectory, files: dict[Path, str], options: Namespace
-) -> None:
+def install(
+    machine: Machine, data: DataDirectory, files: dict[Path, str], release: Path, options: Namespace
+) -> int:
     os.umask(0o022)  # the services' accounts must be able to enter the new folders
-    machine.prepare()
+    layout, failure = machine.layout, ""
+    with releases.lock(layout):
+        machine.prepare()
+        # A release that installs itself is going back, and a package may be new in the same place.
+        is_new_code = INSTALLED or release not in (ROOT, layout.current.resolve())
+        is_upgrade = is_new_code and data.last_start_file.exists()
+        with explain_way_back(layout, data, options):
+            if not release.exists():
+                say(f"Building the release {release.name}.")
+                releases.build(layout, release)
+            if is_upgrade and not options.restore:
+                site_data.check_release(layout, release)
+        if is_upgrade and releases.remember_current(layout, data) and not options.restore:
+            failure = upgrade_site(machine, data, release)
+        if not failure:
+            set_up(machine, data, files, release, options)
+    if failure:
+        complain(f"{failure}\nStarting the release that ran before. No work is lost.")
+    start(machine, data)
+    if failure:
+        raise LaunchError(f"{failure}\nThe site was not upgraded.")
+    return 0
+
+
+def upgrade_site(machine: Machine, data: DataDirectory, release: Path) -> str:
+    """Returns the reason if it fails. The database is then as it was, and nobody has used it."""
+    layout = machine.layout
+    say("Stopping the site to upgrade it. If this is interrupted, run `install` again to go on.")
+    say(f"To go back, then or later, run: {layout.typed} rollback")
+    machine.stop_site()
+    if site_data.upgrade_database(layout, release, machine.find_account()):
+        return ""
+    record = read_record(data)
+    if backup := site_data.plan_rollback(layout).backup:
+        say(site_data.run_command(layout, "restore", str(data.backups / backup), "--replace"))
+    if record and record.error:
+        return f"The upgrade failed in {record.step}: {record.error}"
+    return "The upgrade failed or was interrupted."
+
+
+def set_up(
+    machine: Machine, data: DataDirectory, files: dict[Path, str], release: Path, options: Namespace
+) -> None:
     layout, account = machine.layout, machine.find_account()
     site_data.set_address(data, layout.choices.url, account)
+    machine.stop_site()
+    releases.switch(layout, release)
     for path, text in files.items():
         owned_files.write_own(path, text)
-    machine.stop_site()
     if options.restore:
         say(f"Restoring {options.restore}.")
         try:
@@ -208,10 +245,11 @@ def undo(machine: Machine, paths: list[Path], options: Namespace) -> None:
         say("Nothing is installed.")
         return
     steps = [] if machine.layout.is_trial else ["stop and disable the site and its proxy"]
-    steps += [f"delete {path}" for path in own]
+    steps += [f"delete {path}" for path in (*own, machine.layout.releases)]
     steps += [f"keep {path}, which was edited" for path in filter(owned_files.is_foreign, paths)]
     if confirm(machine.layout, steps, options):
         machine.remove(own)
+        shutil.rmtree(machine.layout.releases, ignore_errors=True)
         say(f"The services are removed. The data in {machine.layout.choices.data} is untouched.")
         if machine.layout.choices.domain:
             say(f"To serve it again: {COMMAND} install {format_options(machine.layout)}")

@@ -9,7 +9,7 @@ from pathlib import Path
 import msgspec
 
 from academy.operations.install import owned_files
-from academy.operations.install.layout import CHOICES, DATA, Choices, Layout
+from academy.operations.install.layout import CHOICES, DATA, Choices, Layout, find_prefix
 from academy.operations.launch.errors import LaunchError
 from academy.operations.launch.ports import free_port
 from academy.runtime.paths import COMMAND, data_directory
@@ -36,9 +36,10 @@ def parse_options(arguments: list[str]) -> argparse.Namespace:
     add("--prefix", type=read_prefix, metavar="FOLDER", help="try it in this folder, on loopback")
     add("--dry-run", action="store_true", help="print the steps and the files; change nothing")
     add("--check", action="store_true", help="check the settings and your labs; change nothing")
-    add("--upgrade", action="store_true", help="ask, check the new version, and install it")
+    add("--upgrade", action="store_true", help="pull the new version first")
     add("--undo", action="store_true", help="remove the services, and keep the data")
     add("--yes", action="store_true", help="do not ask first")
+    parser.set_defaults(prefix=find_prefix())
     options = parser.parse_args(arguments)
     if bool(options.certificate) != bool(options.key):
         parser.error("--certificate and --key need each other")

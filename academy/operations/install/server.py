@@ -1,6 +1,5 @@
 """The services on a Debian or Ubuntu server, under systemd."""
 
-import compileall
 import os
 import pwd
 import shlex
@@ -49,9 +48,9 @@ class Server:
         account = account or programs.find_account("nobody")
         if not can_run_site(account):
             raise LaunchError(
-                f"The site's account could not read {ROOT} or run {sys.executable}. Clone "
-                "Academy into /opt/academy, and install it from there with the system's Python. "
-                "Clone and pull with the umask 022, so that every account can read the code."
+                f"The site's account could not read {ROOT} or run "
+                f"{Path(sys.executable).resolve()}. Clone Academy into /opt/academy with the umask "
+                "022, put a python3.15 from outside any home directory on the path, and try again."
             )
         check_data_path(Path(choices.data), account)
         if not is_active(SITE):
@@ -81,8 +80,7 @@ class Server:
             )
 
     def describe_preparation(self) -> list[str]:
-        steps = [f"run {shlex.join(command)}" for command in self.list_preparations()]
-        return [*steps, f"write Python's bytecode in {ROOT}"]
+        return [f"run {shlex.join(command)}" for command in self.list_preparations()]
 
     def describe_start(self) -> str:
         return f"start or restart {SITE} and {PROXY}, now and at every boot"
@@ -91,17 +89,15 @@ class Server:
         for command in list(self.list_preparations()):
             say(f"Running {shlex.join(command)}")
             programs.run(*command)
-        # The site's account cannot write bytecode, so every process would compile the code.
-        for package in ("academy", "labs", "lessons"):
-            compileall.compile_dir(ROOT / package, quiet=2)
 
     def stop_site(self) -> None:
-        programs.run("systemctl", "daemon-reload")
-        programs.run("systemctl", "stop", SITE)
+        if (self.layout.units / SITE).exists():
+            programs.run("systemctl", "stop", SITE)
 
     @contextmanager
     def start(self) -> Iterator[Callable[[], None]]:
         """Yields what to do once the site has passed its check."""
+        programs.run("systemctl", "daemon-reload")
         programs.run("systemctl", "enable", PROXY, SITE)
         for unit in (PROXY, SITE):
             try:

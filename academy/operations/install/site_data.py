@@ -6,7 +6,7 @@ import subprocess
 import tempfile
 from argparse import Namespace
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from academy.operations.archive import file, keys
@@ -14,11 +14,13 @@ from academy.operations.install.layout import Layout
 from academy.operations.launch.configuration import settings_file
 from academy.operations.launch.data_directory import DataDirectory
 from academy.operations.launch.django_command import is_running
-from academy.operations.launch.errors import LaunchError
-from academy.operations.launch.processes import error_message
+from academy.operations.launch.errors import LaunchError, Stopped
+from academy.operations.launch.maintenance import UPGRADE_FAILED
+from academy.operations.launch.processes import error_message, processes
 from academy.operations.launch.processes.account import Account, own, own_directory
 from academy.operations.launch.terminal import complain, say
-from academy.runtime.paths import command_line
+from academy.operations.upgrade.previous import Plan, parse_plan
+from academy.runtime.paths import ROOT
 
 
 def check_directory(data: DataDirectory, account: Account | None) -> None:
@@ -42,9 +44,31 @@ def check_settings(data: DataDirectory, own_urls: set[str]) -> None:
         )
 
 
-def check_own_code(layout: Layout) -> None:
-    if refusal := run_command(layout, "broken_code"):
+def check_release(layout: Layout, release: Path) -> None:
+    """Loads its code, with the site's settings and the school's own labs."""
+    if refusal := run_command(layout, "broken_code", release=release):
         raise LaunchError(refusal)
+    run_command(layout, "check", release=release)
+
+
+def upgrade_database(layout: Layout, release: Path, account: Account | None) -> bool:
+    """Shows the progress, but not the report's advice, since `install` goes back by itself."""
+    lines: list[str] = []
+
+    def show(line: str) -> None:
+        lines.append(line)
+        if not any(UPGRADE_FAILED in shown for shown in lines):
+            complain(line)
+
+    command = layout.format_command(release, "prepare", "--retry")
+    with suppress(Stopped), processes() as children:
+        environment = layout.build_environment() | {"PYTHONUNBUFFERED": "1"}
+        return children.run(command, environment, Path("/"), account=account, on_line=show)[0] == 0
+    return False
+
+
+def plan_rollback(layout: Layout) -> Plan:
+    return parse_plan(run_command(layout, "rollback_plan", str(layout.previous.lstat().st_mtime)))
 
 
 def check_backup(options: Namespace, data: DataDirectory) -> None:
@@ -63,12 +87,11 @@ def check_backup(options: Namespace, data: DataDirectory) -> None:
 
 def describe_content(data: DataDirectory) -> str:
     """Nobody should be surprised by an empty site with open sign-up at the school's address."""
-    try:
-        is_used = data.secret_key_file.exists() or data.last_start_file.exists()
-    except PermissionError:  # in a dry run without root
-        is_used = True
-    if is_used:
-        return f"keep the site in {data.path}"
+    for path in (data.secret_key_file, data.last_start_file):
+        with suppress(FileNotFoundError, NotADirectoryError):
+            with suppress(PermissionError):  # in a dry run without root; `exists` would say no
+                path.stat()
+            return f"keep the site in {data.path}"
     return f"create a new site in {data.path} (--restore brings an existing one with its settings)"
 
 
@@ -114,20 +137,27 @@ def set_address(data: DataDirectory, url: str, account: Account | None) -> None:
 
 
 def restore_backup(layout: Layout, options: Namespace, account: Account | None) -> str:
-    """From copies, because the site's account cannot read a file in somebody's home."""
+    """From copies, because the site's account cannot read a file in somebody's home. Its own
+    files are not copied, because root would follow the links that it has made.
+    """
+    backup, replace = options.restore, ["--replace"] * options.replace
+    is_own = account and backup.lstat().st_uid == account.uid
+    if is_own and backup.is_relative_to(layout.choices.data) and not options.secret_key:
+        return run_command(layout, "restore", str(backup), *replace)
     with tempfile.TemporaryDirectory(dir=Path(layout.choices.data).parent) as folder:
-        arguments = [shutil.copyfile(options.restore, f"{folder}/site.academy")]
+        arguments = [shutil.copyfile(backup, f"{folder}/site.academy")]
         if options.secret_key:
             arguments += ["--secret-key", shutil.copyfile(options.secret_key, f"{folder}/key")]
         for path in (*Path(folder).iterdir(), Path(folder)):
             own(path, account)
-        return run_command(layout, "restore", *arguments, *["--replace"] * options.replace)
+        return run_command(layout, "restore", *arguments, *replace)
 
 
-def run_command(layout: Layout, *arguments: str) -> str:
-    """The command switches to the data's owner by itself."""
+def run_command(layout: Layout, *arguments: str, release: Path | None = None) -> str:
+    """By default with the service's release. The command switches to the data's owner by itself."""
+    release = release or (layout.current if layout.current.exists() else ROOT)
     ended = subprocess.run(
-        command_line(*arguments),
+        layout.format_command(release, *arguments),
         env=layout.build_environment(),
         cwd="/",
         capture_output=True,

@@ -6,8 +6,10 @@ import os
 import secrets
 import select
 import shutil
+import signal
 import socket
 import sys
+import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -31,12 +33,15 @@ class Trial:
         self.log_folder = layout.root / "var/log"
         self.advice = f"See the logs in {self.log_folder}."
         self.running: dict[Spawned, Path] = {}  # with their logs
+        self.state = DataDirectory(layout.root / "run")  # its lock names the trial that runs
 
     def require_rights(self) -> None:
         if sys.platform != "linux":
             raise LaunchError("A trial needs Linux. --dry-run prints the files.")
-        if DataDirectory(Path(self.layout.choices.data)).locked():
-            raise LaunchError("This trial is running. Stop it with Ctrl-C first.")
+        data = DataDirectory(Path(self.layout.choices.data))
+        data.wait_while_abandoned()
+        if data.holder() == "up" and not self.state.locked():
+            raise LaunchError("This trial's site is running. Stop it with Ctrl-C first.")
 
     def require_room(self) -> None:
         choices = self.layout.choices
@@ -46,7 +51,8 @@ class Trial:
                 f"PostgreSQL does not run as root, and other accounts cannot enter {folder}. "
                 "Choose a new folder such as /tmp/academy-trial."
             )
-        for option, port in (("--port", choices.port), ("--https-port", choices.https_port)):
+        ports = {"--port": choices.port, "--https-port": choices.https_port}
+        for option, port in () if self.state.locked() else ports.items():
             programs.require_port("127.0.0.1", port, f"Choose another with {option}.")
 
     def find_account(self) -> Account | None:
@@ -73,7 +79,10 @@ class Trial:
         self.layout.caddy.symlink_to(installed or unpacked / "usr/bin/caddy")
 
     def stop_site(self) -> None:
-        """`require_rights` has made sure that it does not run."""
+        if self.state.holder():
+            os.kill(int(self.state.lock_file.read_text().split()[0]), signal.SIGTERM)
+        while self.state.locked():
+            time.sleep(0.1)
 
     @contextmanager
     def start(self) -> Iterator[Callable[[], None]]:
@@ -83,7 +92,8 @@ class Trial:
             (layout.proxy_state / name).unlink(missing_ok=True)
             (layout.proxy_state / name).symlink_to(path)
         folders = dict.fromkeys(("HOME", "CREDENTIALS_DIRECTORY"), str(layout.proxy_state))
-        with processes() as children:
+        self.state.path.mkdir(exist_ok=True)
+        with self.state.lock("install") as lock, processes(lock) as children:
             self.run(children, "proxy", layout.proxy_command, layout.proxy_variables | folders)
             self.run(children, "site", layout.site_command, layout.build_environment())
             yield lambda: self.wait_for_interrupt(children)
@@ -122,5 +132,6 @@ class Trial:
                 self.poll(children)
 
     def remove(self, files: list[Path]) -> None:
+        self.stop_site()
         for path in files:
             path.unlink()

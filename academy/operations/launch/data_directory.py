@@ -3,6 +3,7 @@
     settings.env          the operator's settings (`configuration/`)
     last-start.json       the login policy and the own folders with which `up` last started
     upgrade.json          the state of an upgrade that has not finished
+    previous.json         the commit that ran before the last upgrade
     restored/             the labs and lessons that a restore has brought
     secret_key            signs sessions and links, and encrypts the secrets in backups
     former_secret_keys    the keys of older backups, one on each line
@@ -50,6 +51,7 @@ class DataDirectory:
         self.settings_file = self.path / "settings.env"
         self.last_start_file = self.path / "last-start.json"
         self.upgrade_file = self.path / "upgrade.json"
+        self.previous_file = self.path / "previous.json"
         self.restored_labs = self.path / "restored" / "labs"
         self.restored_lessons = self.path / "restored" / "lessons"
         self.lock_file = self.path / "lock"

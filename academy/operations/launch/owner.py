@@ -1,5 +1,5 @@
 """Root works as the account whose site this is: what root made there would be closed to the owner
-from then on. Standard library only: `manage.py` runs this file before anything is installed.
+from then on. Standard library only: `manage.py` imports it before anything is installed.
 """
 
 import os
@@ -29,4 +29,11 @@ def work_as_owner(*places: Path) -> None:
         os.chdir("/")
     print(
         f"{there} belongs to {name}, so this command runs as {name}.", file=sys.stderr, flush=True
+    )
+
+
+def stays_root(arguments: list[str]) -> bool:
+    """Whether this command changes the service, for which it needs root."""
+    return arguments[:1] == ["install"] or (
+        arguments[:1] == ["rollback"] and "ACADEMY_COMMAND" in os.environ
     )

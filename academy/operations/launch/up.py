@@ -51,7 +51,7 @@ class Site:
         return f"http://{format_host(self.host)}:{self.port}"
 
 
-def main(arguments: list[str]) -> int:
+def parse_options(arguments: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog=f"{COMMAND} up", description="Start the site on this machine; Ctrl-C stops it."
     )
@@ -71,7 +71,11 @@ def main(arguments: list[str]) -> int:
         action="store_true",
         help="for development: pick up changes to Python, templates, static files and lessons",
     )
-    options = parser.parse_args(arguments)
+    return parser.parse_args(arguments)
+
+
+def main(arguments: list[str]) -> int:
+    options = parse_options(arguments)
     if options.check:
         return check()
     manager = os.environ.pop("NOTIFY_SOCKET", "")  # systemd's, and not for our children

@@ -33,9 +33,16 @@ def find_old_revision(data: DataDirectory) -> str:
     times = [stamp.stat().st_mtime for stamp in stamps if stamp.exists()]
     if not times:
         return ""
-    revision = f"HEAD@{{{datetime.fromtimestamp(max(times), UTC):%Y-%m-%d %H:%M:%S %z}}}"
     head = ask_git("rev-parse", "--short=12", "HEAD")
     if not head:
-        return revision
-    commit = ask_git("rev-parse", "--short=12", revision)
+        return format_moment(max(times))
+    commit = find_revision_at(max(times))
     return "" if commit == head else commit
+
+
+def find_revision_at(time: float) -> str:
+    return ask_git("rev-parse", "--short=12", format_moment(time))
+
+
+def format_moment(time: float) -> str:
+    return f"HEAD@{{{datetime.fromtimestamp(time, UTC):%Y-%m-%d %H:%M:%S %z}}}"

@@ -10,8 +10,10 @@ from pathlib import Path
 from shlex import quote
 
 from academy.operations.launch.data_directory import DataDirectory
+from academy.operations.launch.environments import CHECKOUT
 from academy.operations.launch.maintenance import UPGRADE_FAILED
 from academy.operations.upgrade.checkout import ask_git, read_version
+from academy.operations.upgrade.previous import read_previous
 from academy.operations.upgrade.record import Record
 from academy.runtime.paths import INSTALLED, ROOT, SERVICE_COMMAND, default_data_directory
 from academy.version import VERSION
@@ -27,13 +29,15 @@ class Commands:
     restore: list[str]
     retry: list[str]
     start: list[str]
+    rollback: str = ""  # does the work of `old_code`, `restore` and `start`
     git: str = "git"
     manage: str = ""  # runs a command in the operator's terminal, which {} stands for
 
 
 def describe_failure(record: Record, data: DataDirectory, is_migrated: bool) -> str:
-    commands = choose_commands(record, data)
+    commands = choose_commands(record, data, is_migrated)
     restore = commands.restore if is_migrated else []
+    way_back = [*commands.old_code, *restore, *commands.start]
     old_version = read_version(record.old_revision)
     lines = [
         f"{UPGRADE_FAILED} in {record.step}:",
@@ -45,11 +49,10 @@ def describe_failure(record: Record, data: DataDirectory, is_migrated: bool) -> 
         *([f"{LATER_BACKUP} {record.later_backup}"] if record.later_backup else []),
         f"This code (version {VERSION}) does not try again by itself, even after a restart.",
         "If in doubt, go back and send this log to Academy's maintainers.",
-        f"1. Go back to the code that ran before{old_version and f' (version {old_version})'}. "
-        "This needs the network and a few minutes:",
-        *indent(*commands.enter, *commands.old_code, *restore, *commands.start),
+        f"1. Go back to the code that ran before{old_version and f' (version {old_version})'}:",
+        *indent(*commands.enter, *([commands.rollback] if commands.rollback else way_back)),
     ]
-    if commands.git:
+    if commands.git and not commands.rollback:
         branch = quote(ask_git("branch", "--show-current") or "-")
         lines.append(f"   When you next upgrade, begin with: {commands.git} checkout {branch}")
     lines += [
@@ -80,9 +83,9 @@ def indent(*lines: str) -> list[str]:
     return [f"     {line}" for line in lines]
 
 
-def choose_commands(record: Record, data: DataDirectory) -> Commands:
+def choose_commands(record: Record, data: DataDirectory, is_migrated: bool) -> Commands:
     if control := os.environ.get("ACADEMY_COMMAND"):
-        return build_for_service(record, control)
+        return build_for_service(record, control, is_migrated)
     if os.environ.get("ACADEMY_PYTHON") != "system" or data.last_start_file.exists():
         return build_for_terminal(record, data)
     if os.environ.get("KUBERNETES_SERVICE_HOST"):
@@ -100,7 +103,7 @@ def list_code_commands(record: Record, sudo: str = "") -> list[str]:
     if INSTALLED:
         reinstall = f"{sudo}{quote(sys.executable)} -m pip install --force-reinstall ."
         return ["# In the checkout that you installed from:", format_checkout(record), reinstall]
-    if not (ROOT / ".git").exists():
+    if not (CHECKOUT / ".git").exists():
         return ["# Put the files of the previous release back here, and keep .local and .venv."]
     return [format_checkout(record, f"{sudo}git")]
 
@@ -109,12 +112,13 @@ def locate_command() -> tuple[list[str], str]:
     """The change of directory that the site's command needs, and that command."""
     if INSTALLED:
         return [], quote(str(Path(sys.executable).with_name("academy")))
-    return [f"cd {quote(str(ROOT))}"], "python3 manage.py"
+    return [f"cd {quote(str(CHECKOUT))}"], "python3 manage.py"
 
 
 def build_for_terminal(record: Record, data: DataDirectory) -> Commands:
     enter, manage = locate_command()
     option = "" if data.path == default_data_directory() else f" --data {quote(str(data.path))}"
+    can_roll_back = read_previous(data) is not None
     if data.last_start_file.exists() or record.up_options:
         start = [f"{manage} up{option} {record.up_options}".strip()]
     else:
@@ -125,24 +129,27 @@ def build_for_terminal(record: Record, data: DataDirectory) -> Commands:
         restore=[f"{manage} restore {quote(record.backup)} --replace{option}"],
         retry=[f"{manage} prepare --retry{option}"],
         start=start,
+        rollback=f"{manage} rollback{option} {record.up_options}".strip() if can_roll_back else "",
         manage=f"{manage} {{}}{option}",
     )
 
 
-def build_for_service(record: Record, control: str) -> Commands:
+def build_for_service(record: Record, control: str, is_migrated: bool = False) -> Commands:
     """`control` is `sudo academyctl`, or that command's path in the folder of a trial."""
     enter, manage = locate_command()
     prefix = control.removesuffix(str(SERVICE_COMMAND))
     sudo, option = ("sudo ", "") if prefix == control else ("", f" --prefix {prefix}")
+    install = f"install --yes{option}"
+    restore = f" --restore {record.backup} --replace" if is_migrated else ""
+    old_manage = manage.replace("python3 ", "python3.15 ")  # which does not look for its Python
+    can_roll_back = ROOT != CHECKOUT and ROOT.with_name("previous").exists()
     return Commands(
         enter=enter,
-        old_code=list_code_commands(record, sudo),
-        restore=[
-            f"{sudo}{manage} --version  # installs its requirements",
-            f"{control} restore {record.backup} --replace",
-        ],
-        retry=[f"{control} prepare --retry"],
-        start=[f"{sudo}{manage} install --yes{option}"],
+        old_code=[*list_code_commands(record, sudo), f"{sudo}{old_manage} {install}{restore}"],
+        restore=[],
+        retry=[f"{control} prepare --retry", f"{sudo}{manage} {install}"],
+        start=[],
+        rollback=f"{control} rollback" if can_roll_back else "",
         git=f"{sudo}git",
         manage=f"{control} {{}}",
     )

@@ -18,6 +18,7 @@ from academy.monitoring.alerts.watcher import check_site
 from academy.monitoring.templatetags.alerts import list_warnings
 from academy.operations.archive import file, nightly
 from academy.operations.archive.file import ArchiveError
+from academy.operations.launch.data_directory import DataDirectory
 from academy.quizzes.models import Attempt, QuizSchedule
 from labs.live import stream
 from lessons.models import Quiz
@@ -256,3 +257,17 @@ def test_only_old_backups_of_upgrades_are_rotated(machine, ages, kept):
         (folder / name).touch()
     files.rotate_upgrade_backups()
     assert {path.name for path in folder.iterdir()} == {*upgrades[:kept], *others}
+
+
+@pytest.mark.parametrize("is_unfinished", [False, True])
+def test_an_upgrades_backup_in_clear_expires_after_30_days(machine, settings, is_unfinished):
+    folder, paths = files.get_folder().parent, []
+    folder.mkdir()
+    for days, member in ((31, file.CLEAR_KEY), (29, file.CLEAR_KEY), (32, file.ENCRYPTED)):
+        paths.append(folder / (START - days * DAY).strftime(files.UPGRADE_NAME))
+        with file.writing(paths[-1]) as archive:
+            archive.writestr(member, "key")
+    if is_unfinished:
+        DataDirectory(settings.LOCAL_DIR).upgrade_file.touch()
+    scheduler.back_up_if_due()
+    assert [path.exists() for path in paths] == [is_unfinished, True, True]

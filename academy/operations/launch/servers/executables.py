@@ -53,7 +53,7 @@ class Fetcher:
         shared = Path(sys.prefix)
         usable = os.access(shared, os.W_OK) and reachable(shared, account)
         home = shared if usable else data.servers(account)
-        return cls(folder=home / "servers", account=account, processes=processes)
+        return cls(folder=(home / "servers").resolve(), account=account, processes=processes)
 
     def postgresql(self, major: int = POSTGRESQL_MAJOR) -> PostgreSQL:
         return PostgreSQL(bin=self.program("postgresql", major), major=major)
