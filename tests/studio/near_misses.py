@@ -38,7 +38,7 @@ def make_trials(brief: Brief) -> Trials:
 
 
 def list_overloaded() -> Iterator[NearMiss]:
-    for instance in pools.list_instances()[::2]:
+    for instance in pools.list_instances():
         witness, brief = instance.make_witness(), instance.make_brief()
         for box in (one for one in witness.boxes if one.role in ("compute", "database")):
             yield from _overload(witness, brief, box)
@@ -63,7 +63,7 @@ def _overload(design: Design, brief: Brief, box: Component) -> Iterator[NearMiss
 def list_broken() -> Iterator[NearMiss]:
     for brief in list_chapters():
         yield from _break(reference(brief.slug), brief, brief.chapter.trouble)
-    for instance in pools.list_instances()[::8]:
+    for instance in pools.list_instances()[::4]:
         brief = instance.make_brief()
         yield from _break(instance.make_witness(), brief, brief.days[-1].name)
 

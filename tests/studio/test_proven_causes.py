@@ -124,6 +124,6 @@ def test_designs_that_are_one_change_from_passing(list_cases, least_percent):
     """Another remedy can be as good as undoing the change, such as a cache for a small database."""
     counts = Counter(map(check_cause, list_cases()))
     print(f"\n{list_cases.__name__}: {dict(counts)}")
-    assert counts.total() >= 50
+    assert counts.total() >= 60
     assert 100 * counts["changed"] >= least_percent * counts.total()
     assert 10 * counts["unproven"] <= counts.total()
