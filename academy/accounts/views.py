@@ -110,7 +110,7 @@ class ResetPasswordView(django_views.PasswordResetConfirmView):
         return self.guard_password() or super().post(request, *args, **kwargs)
 
     def guard_password(self) -> HttpResponse | None:
-        is_barred = clear_text.bars_password(self.request, self.user)
+        is_barred = self.user and clear_text.bars_password(self.request, self.user)
         return clear_text.refuse_page(self.request) if is_barred else None
 
     def form_valid(self, form: Any) -> HttpResponse:

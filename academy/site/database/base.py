@@ -81,7 +81,8 @@ class DatabaseWrapper(base.DatabaseWrapper):
         """The pool waits for a server that restarts, but one on a full disk will not come back."""
         if self.pool and not self.pool.get_stats()["pool_available"] and is_disk_full():
             address = {name: conn_params.get(name) for name in ("host", "port", "user", "dbname")}
-            if pq.PGconn.ping(make_conninfo(connect_timeout=2, **address).encode()) != pq.Ping.OK:
+            target = make_conninfo("connect_timeout=2", **address)
+            if pq.PGconn.ping(target.encode()) != pq.Ping.OK:
                 raise OperationalError("PostgreSQL has stopped, and the disk is full.")
         return super().get_new_connection(conn_params)
 
