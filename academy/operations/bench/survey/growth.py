@@ -11,10 +11,10 @@ from datetime import timedelta
 from random import Random
 from unittest.mock import patch
 
-from celery import current_app
 from django.conf import settings
 from django.db import connection
 from django.utils import timezone
+from django.utils.module_loading import import_string
 
 from academy.jobs import worker
 from academy.lti import grades
@@ -125,7 +125,6 @@ class Survey:
 
     def run_tasks(self) -> None:
         """A night's first run deletes what has expired, of which a new site has nothing."""
-        current_app.loader.import_default_modules()
         for name, entry in settings.CELERY_BEAT_SCHEDULE.items():
             if name in SKIPPED_TASKS or not self.probe.is_selected(label := f"task: {name}"):
                 continue
@@ -138,6 +137,6 @@ class Survey:
 
 def run_task(name: str) -> None:
     """With the jobs that compare the grades of an LMS, because those do all of the sweep's work."""
-    current_app.tasks[name].run()
+    import_string(name).run()
     while name == sweep_grades.name and worker.run_next(worker.due([grades.passback])):
         pass
