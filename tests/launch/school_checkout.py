@@ -14,7 +14,7 @@ from pathlib import Path
 
 from django.db.migrations.loader import MigrationLoader
 
-from academy.operations.launch import environments
+from academy.operations.launch.environments import PACKAGES
 from academy.runtime.paths import ROOT
 from tests.launch.running_site import SERVERS
 
@@ -101,7 +101,8 @@ class School(ExitStack):
     def add_own_things(self):
         """The tests' packages and servers are copied, which saves their download."""
         venv = self.root / ".venv"
-        shutil.copytree(Path(sys.prefix, environments.PACKAGES), venv / environments.PACKAGES)
+        large = shutil.ignore_patterns("playwright", "selenium", "mypy", "mypyc", "python_flint*")
+        shutil.copytree(Path(sys.prefix, PACKAGES), venv / PACKAGES, ignore=large)
         subprocess.run([PYTHON, "-m", "venv", "--without-pip", venv], check=True)
         stamp = sha256((self.root / "requirements.txt").read_bytes()).hexdigest()
         (venv / "installed-site").write_text(stamp)
