@@ -60,7 +60,7 @@ def enter(arguments: list[str], find_pythons: FindPythons) -> None:
     elif command != "rollback" or not is_usable(find_current()):  # it may follow a failed build
         provide(wanted, find_pythons)
     python = find_current() / "bin/python"
-    os.execv(python, [python, ROOT / "manage.py", *arguments])  # noqa: S606
+    os.execv(python, (python, ROOT / "manage.py", *arguments))  # noqa: S606
 
 
 def find_current() -> Path:
@@ -147,7 +147,7 @@ def build(wanted: str, python: str, old: Path) -> Path:
         stop(f"A new environment needs {SPACE_MB} MB in {VENV}, and only {free_mb} MB are free.")
     print("Installing the requirements into .venv (a minute or two).", file=sys.stderr, flush=True)
     new = VENV.resolve() / f"env-{os.urandom(4).hex()}"
-    pip = [new / "bin/python", "-m", "pip", "--quiet", "--no-input", "--disable-pip-version-check"]
+    pip = (new / "bin/python", "-m", "pip", "--quiet", "--no-input", "--disable-pip-version-check")
     try:
         foreign = copy_packages(old, new)
         if not run(python, "-m", "venv", new):
