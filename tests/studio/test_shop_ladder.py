@@ -132,6 +132,8 @@ def continue_alternative(number):
     design = take_our_step(design, brief)
     if number == 1:
         return changed(design, Change(wires=(Wire(id="w", source="shop-2", target="cache"),)))
+    if number == 3:  # as in our design, the cache pays for the second follower
+        return edit(design, "cache")
     if number == 4:  # our step has brought a follower and the cache
         return changed(design, Change(remove=("follower-1", "follower-2")))
     if number == 5:  # the rush needs a cache
