@@ -6,7 +6,6 @@ It needs `cwebp` and `img2webp`, which Debian and Homebrew have in the package `
 """
 
 import subprocess
-from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -15,9 +14,8 @@ from PIL import Image, ImageOps
 
 from academy.accounts.models import User
 from academy.classes import members
-from academy.classes.models import JoinMethod, SchoolClass
+from academy.classes.models import SchoolClass
 from academy.quizzes.attempts import lifecycle
-from academy.quizzes.models import QuizSchedule
 from lessons.models import Quiz
 from lessons.publishing import revisions
 from lessons.questions.types.lab_puzzle import list_solution
@@ -47,8 +45,8 @@ def photograph(page, name, height):
     page.mouse.move(0, 0)
     page.evaluate("scrollTo({ top: 0, behavior: 'instant' })")
     header = page.locator(".class-header").bounding_box()
-    clip = {"width": page.viewport_size["width"], "height": header["height"] + height}
-    png = page.screenshot(clip={"x": 0, "y": header["y"], **clip}, full_page=True)
+    top, height = header["y"], header["height"] + height
+    png = page.screenshot(clip={"x": 0, "y": top, "width": WIDTH, "height": height}, full_page=True)
     save(png, DOCS / "teaching" / "images" / f"{name}.webp")
 
 
@@ -88,7 +86,7 @@ def test_photograph_a_puzzle(live_site, page):
     save(question.screenshot(), DOCS / "images" / "puzzle.webp")
 
 
-def test_photograph_an_exam(live_site, page, new_context):
+def test_photograph_an_exam(live_site, page):
     instructor = User.objects.create_superuser("instructor")
     school = members.open_class(instructor, SchoolClass(name="Distributed systems"))
     log_in(page, live_site, instructor)
@@ -102,35 +100,6 @@ def test_photograph_an_exam(live_site, page, new_context):
         page.get_by_label(f"Week {week}").check()
     press(page, "Draft the exam")
     save(page.screenshot(), DOCS / "images" / "exam.webp")
-
-    students = [User.objects.create_user(f"student{n:02}") for n in range(1, 5)]
-    for student in students:
-        members.enrol(school, student, JoinMethod.CODE)
-    person.choose("Choose dates and publish")
-    opens_at = timezone.now() - timedelta(minutes=6)  # so that an empty seat needs the staff
-    closes_at = opens_at + timedelta(hours=1)
-    person.fill({"Opens": f"{opens_at:%Y-%m-%dT%H:%M}", "Closes": f"{closes_at:%Y-%m-%dT%H:%M}"})
-    person.choose("Publish")
-    with page.expect_navigation():
-        page.get_by_label("Parts of the assessment").get_by_text("Live").click()
-    with page.expect_popup() as opened:
-        person.choose("Show the code")
-    with opened.value as projector:
-        code = projector.locator("[data-code]").inner_text()
-    for student in students[:3]:
-        begin_in_room(live_site, new_context().new_page(), student, code)
-    page.reload()
-    photograph(page, "live", 560)
-
-
-def begin_in_room(site, page, student, code):
-    exam = QuizSchedule.objects.get()
-    log_in(page, site, student)
-    page.goto(f"{site}/classes/{exam.school_class_id}/")
-    page.get_by_role("link", name=exam.quiz.title).first.click()
-    Person(page, set()).fill({"Code shown in the room": code})
-    page.get_by_role("button", name="Begin").click()
-    page.get_by_role("region", name="Clock").wait_for(timeout=120_000)
 
 
 def test_photograph_the_editor(live_site, page):
