@@ -111,6 +111,7 @@ def take_our_step(design, brief):
         fields = {
             n: getattr(box, n) for n in ("part", "zones") if getattr(box, n) != getattr(old, n)
         }
+        old = replace(old, part=box.part)  # so that it has the defaults of a new type
         names = [name for name in old.settings | box.settings if box[name] != old[name]]
         boxes.append(replace(mine, **fields).having(**{name: box[name] for name in names}))
     then, now, mine = (
