@@ -391,7 +391,8 @@ def read_everything(client, user, school):
 def test_a_guessed_member_never_reads_the_line(
     school, impostor, ines, set_quiz, as_user, person, end
 ):
-    secrets = re.compile(f"{DETAILS.pattern}|Bly|Night|7654|2\\.00|2\\.25|times the time")
+    numbers = r"(?<![\w:.-])(?:7654|2\.00|2\.25)(?!\d)"  # but not inside a timestamp or an id
+    secrets = re.compile(f"{DETAILS.pattern}|Bly|Night|{numbers}|times the time")
     lifecycle.begin(impostor, set_quiz(time_limit_s=600).quiz, school)
     upload(school, "username,name,student number,section\nmia,Mia Bly,7654,Night")
     members.set_details(enrolment := impostor.memberships.get(), {"time_factor": Decimal("2.25")})
