@@ -1,4 +1,4 @@
-"""What the log says about a request, beyond the fields of django-structlog."""
+"""Adds the client's address to the log line of a request."""
 
 from contextlib import suppress
 

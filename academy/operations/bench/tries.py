@@ -1,4 +1,4 @@
-"""What the students of `bench room` test. No two tries are the same, so each needs its own runs."""
+"""The programs and designs of `bench room`. They all differ, so no verdict is reused."""
 
 from collections.abc import Iterator
 from itertools import count

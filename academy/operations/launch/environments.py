@@ -73,7 +73,7 @@ def hash_requirements(wanted: str) -> str:
 
 
 def has_requirements(environment: Path, wanted: str) -> bool:
-    """What the tests need contains what the site needs."""
+    """The tests' requirements include the site's."""
     for name in {wanted, "tests"}:
         with suppress(FileNotFoundError):
             if (environment / f"installed-{name}").read_text() == hash_requirements(name):

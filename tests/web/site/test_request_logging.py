@@ -1,4 +1,4 @@
-"""What the log says about requests."""
+"""The log lines of successful, refused and failed requests."""
 
 import logging
 import sys
