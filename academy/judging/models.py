@@ -14,6 +14,7 @@ class State(models.TextChoices):
 
 
 OPEN = (State.WAITING, State.RUNNING)
+POLL_MS_MIN, POLL_MS_MAX = 700, 10_000
 
 
 class JudgeRequest(models.Model):
@@ -43,6 +44,12 @@ class JudgeRequest(models.Model):
     @property
     def place(self) -> int:
         return KINDS[self.job_kind].place(self.pk)
+
+    @property
+    def poll_ms(self) -> int:
+        """A second for each request ahead, since a queue that polls fast takes the judges' time."""
+        ahead = self.place - 1 if self.state == State.WAITING else 0
+        return min(max(1000 * ahead, POLL_MS_MIN), POLL_MS_MAX)
 
     @property
     def while_open(self) -> models.QuerySet[Self]:

@@ -270,8 +270,10 @@ def test_one_student_neither_fills_the_queue_nor_holds_up_others(student, as_use
     assert (
         "Position 2 in" in other.get(theirs).text and "Position 3 in" in student.get(mine[1]).text
     )
+    assert "every 2000ms" in student.get(mine[1]).text, "a second for each request ahead"
     student.post(f"{mine[0]}cancel/")
-    assert "Position 1 in" in other.get(theirs).text
+    assert "Position 1 in" in (first_in_line := other.get(theirs).text)
+    assert "every 700ms" in first_in_line
 
 
 def test_a_first_try_passes_a_student_who_has_just_had_a_verdict(student, as_user, bob):

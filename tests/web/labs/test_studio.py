@@ -294,7 +294,8 @@ def test_a_first_design_passes_a_student_who_has_just_had_a_verdict(hers, as_use
     send(hers, f"{url}save/", design=WEAK, revision=1)
     hers.post(f"{url}judge/")
     assert "Position 1 in" in his.post(f"{drawn(his)}judge/").text
-    assert "Position 2 in" in hers.get(f"{url}judgement/").text
+    assert "Position 2 in" in (waiting := hers.get(f"{url}judgement/").text)
+    assert "every 1000ms" in waiting
 
 
 @pytest.mark.full
