@@ -43,16 +43,20 @@ CLAIM = """
     )
     RETURNING id, seed
 """
-# The items whose run has been released for practice since the paper was dealt.
+# The items whose run has been released for practice since the paper was dealt. The id is extracted
+# first, or a plan that scans a new stock would decompress the item once for each of its runs.
 EXPOSED = f"""
-    SELECT item.slot FROM quizzes_prepareditem item
-    WHERE item.paper_id = %s AND (
+    WITH item AS MATERIALIZED (
+        SELECT slot, question_version_id, dealt -> '{VARIANT}' ->> 'id' AS variant
+        FROM quizzes_prepareditem WHERE paper_id = %s
+    )
+    SELECT item.slot FROM item
+    WHERE (
         SELECT bool_or(run.purpose = 'practice' AND NOT version.has_fixed_key)
         FROM lessons_variantstock stock
         JOIN lessons_questionversion version ON version.id = stock.version_id
         JOIN lessons_preparedvariant run ON run.stock_id = stock.id
-        WHERE stock.version_id = item.question_version_id
-          AND run.digest = item.dealt -> '{VARIANT}' ->> 'id'
+        WHERE stock.version_id = item.question_version_id AND run.digest = item.variant
     )
 """  # noqa: S608 - built of a constant
 COPY_ITEMS = """
