@@ -15,6 +15,7 @@ from labs.exercises.key_value_stores import KeyValueStore, choose_link, list_nam
 from labs.exercises.monitors import monitor
 from labs.exercises.storms import Storm, StormDetector
 from labs.exercises.tapped import Tapped
+from labs.sandbox.jail.errors import ProcessorLimit, WallLimit
 from labs.sandbox.student.library.messages import STORES
 from labs.sandbox.student.limits import WORK_MAX
 from labs.sandbox.student.messages import LOOKS, Message
@@ -61,6 +62,7 @@ PANELS: tuple[dict[str, Any], ...] = (
     {"panel": "events", "title": "Events"},
     {"panel": "checks", "title": "Checks"},
 )
+TIME_LIMITS = (ProcessorLimit, WallLimit)
 
 
 class WatchedNode(StudentNode, Tapped):
@@ -92,6 +94,8 @@ class WatchedNode(StudentNode, Tapped):
             fields: dict[str, Any] = {"error": str(crash)}
             if isinstance(crash, Storm):
                 fields["storm"] = True
+            if "EndlessLoop" in str(crash) or isinstance(crash.__cause__, TIME_LIMITS):
+                fields["timeout"] = True
             if isinstance(crash, InvalidSyntax):
                 fields |= {"line": crash.line, "listing": crash.listing}
             witness.history.crashes.append(witness.next_event("failed", fields))

@@ -40,6 +40,8 @@ class Shrinker:
         with suppress(Interrupted):
             if self.best.rule is keeps_running:
                 self._keep_one_call()
+            if any("timeout" in fact.fields for fact in self.best.finding.facts):
+                return False  # every further try would wait for the same loop
             before = None
             while before != self.case:
                 before = self.case

@@ -37,7 +37,7 @@ class Counterexample(msgspec.Struct, frozen=True, kw_only=True):
     traceback: str = ""
     line: int = 0  # of the source, where a node crashed
     shrunk_from: tuple[int, int]  # operations and faults
-    smallest: bool  # False: the shrinker's budget ended first
+    smallest: bool  # False: the shrinker stopped early
     repeatable: bool = True  # False: one more run of the case did not show it
 
 

@@ -68,6 +68,16 @@ def test_the_shrinker_keeps_its_budget_and_the_rule():
     assert (shrinker.shrink(), len(tried), shrinker.best) == (False, 5, violation)
 
 
+@pytest.mark.full
+def test_an_endless_loop_is_shrunk_to_one_call_and_no_further():
+    source = ECHO.reference.text.replace("msg.reply(echo=msg.echo)", "while True: pass")
+    reports = []
+    found = judge(ECHO, source, progress=reports.append).counterexample
+    assert (found.line, len(found.case.calls), found.smallest) == (6, 1, False)
+    assert "EndlessLoop" in found.text
+    assert sum(one.phase == "shrinking" for one in reports) <= 1
+
+
 def test_chunks_that_are_cut_short_do_not_end_a_run_early(monkeypatch):
     monkeypatch.setattr("labs.engine.limits.CHUNK_EVENTS_MAX", 3)
     played = list(chunks(BROADCAST, BROADCAST.reference, Case(seed=1, nodes=2)))
