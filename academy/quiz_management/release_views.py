@@ -89,7 +89,7 @@ def release(request: HttpRequest, pk: int, schedule: int) -> HttpResponse:
 def describe_success(step: Step, schedule: QuizSchedule) -> str:
     omitted = (
         f" Another class is still to be asked {counted(len(schedule.omitted), 'private question')} "
-        "of it, so their feedback and keys are left out. Needs you offers them afterwards."
+        "of it, so whatever would tell their keys is left out. Needs you offers them afterwards."
     )
     return step.success.format(
         quiz=schedule.quiz,

@@ -25,7 +25,7 @@ from academy.accounts.models import User
 from academy.quizzes.marking import marks
 from academy.quizzes.models import OVER, Attempt, AttemptItem, EndReason, GradeEvent, ResponseEvent
 from academy.quizzes.schedules import policy
-from academy.quizzes.schedules.visibility import list_being_written
+from academy.quizzes.schedules.visibility import disclose, list_being_written
 from labs.queries import compile_once, match_any, match_few
 from lessons.access.snapshots import use_snapshot
 from lessons.concepts import own_concepts
@@ -203,5 +203,5 @@ def find_released(user: User) -> list[Attempt]:
     own, at = _list_finished(user.pk), policy.now()
     place = attrgetter("quiz_id", "school_class_id")
     alike = {place(one): one for one in own}  # one policy for each
-    shown = {key for key, attempt in alike.items() if policy.of_attempt(attempt).shows("score", at)}
+    shown = {key for key, one in alike.items() if disclose(policy.of_attempt(one), at)["score"]}
     return [attempt for attempt in own if place(attempt) in shown]

@@ -181,11 +181,13 @@ class Assessment:
         has_total = is_released or ("score" in shown and not is_hidden)
         return shown | {"paper": QUICK} | ({"total": QUICK} if has_total else {})
 
-    def choose_results(self) -> dict[str, Any]:
-        """Each student keeps what they were shown, and the setting shows nothing any earlier."""
+    def choose_results(self, hidden: set[int]) -> dict[str, Any]:
+        """Each student keeps what they were shown, and the setting shows nothing any earlier. The
+        `hidden` students could not open their papers, which now wait for a release.
+        """
         row = self.row
         whens = {row.score_when, row.feedback_when, row.key_when}
-        is_held = row.holds_results or bool(whens & {"never", "released"})
+        is_held = row.holds_results or bool(whens & {"never", "released"} or hidden)
         is_prompt = row.score_when == "at_once" and not row.holds_results
         fields: dict[str, Any] = {"results": "release" if is_held else "closed"}
         if row.mode == "paper":
@@ -194,7 +196,9 @@ class Assessment:
             fields["results"] = "at_once"
         elif is_prompt and max(map(self.count_attempts_max, (None, *self.members))) == 1:
             fields["marks_released_at"] = row.marks_released_at or self.now
-        if "never" in whens and row.mode != "paper":
+        if hidden and self.ends_at <= self.now and self.was_shown("score", None, NONE):
+            fields["marks_released_at"] = row.marks_released_at or row.released_at or self.now
+        if ("never" in whens or hidden) and row.mode != "paper":
             fields["released_at"] = None
             fields.setdefault("marks_released_at", row.marks_released_at or row.released_at)
         if row.score_when == "never":
@@ -208,7 +212,9 @@ class Assessment:
             () if is_sealed or is_all_shown else set(finished.values_list("user", flat=True))
         ):
             own = finished.filter(user=user)
-            own.update(kept_parts=self.list_shown(user, own.exclude(state="voided").count()))
+            shown = self.list_shown(user, own.exclude(state="voided").count())
+            parts = shown.keys() & {"total"} if user in hidden else shown
+            own.update(kept_parts={part: shown[part] for part in parts})
         return fields
 
     # --- Questions ---
@@ -262,6 +268,18 @@ class Assessment:
         last_day = other.school_class.closes_on or self.now.date() + SAME_TERM
         return self.quiz.is_exam or opens_at is None or opens_at.date() <= last_day
 
+    def list_hidden(self, others: list[Assessment], private: set[str]) -> set[int]:
+        """The students for whom it has closed, if another class's embargo hid their papers."""
+        own = (list_uids(self.slots) | set(self.row.former)) & private
+        is_hidden = any(
+            other.hid_feedback_of(self)
+            and (other.row.closes_at or other.quiz.is_exam or not self.school_class.archived_at)
+            for other in others
+            if other.school_class != self.school_class and own & list_uids(other.slots)
+        )
+        users = self.attempts.values_list("user", flat=True) if is_hidden else ()
+        return {user for user in users if self.find_date("closes_at", user) <= self.now}
+
     def list_omitted(self, others: list[Assessment], private: set[str]) -> list[str]:
         is_shown = self.was_shown("key", None, self.row.fixed_keys)
         asked = {
@@ -289,7 +307,8 @@ class Assessment:
         else:
             kinds = [] if self.quiz.task else map(classify, self.load_versions().values())
             row.fixed_keys = max([row.fixed_keys, *kinds])
-            fields = self.choose_results() | {"omitted": self.list_omitted(others, private)}
+            fields = self.choose_results(self.list_hidden(others, private))
+            fields["omitted"] = self.list_omitted(others, private)
             is_unbegun = not (
                 self.attempts.exists() or row.mode == "paper" or self.ends_at <= self.now
             )

@@ -21,7 +21,7 @@ from django.db.models import F, OuterRef, Q, QuerySet, Subquery
 from academy.classes.access import STAFF, is_somebody
 from academy.classes.models import Membership, Role
 from academy.quizzes.models import Attempt, AttemptItem, GradeEvent, QuizSchedule, State
-from academy.quizzes.models.schedules import Results
+from academy.quizzes.models.schedules import FixedKeys, Results
 from academy.quizzes.schedules import kept_questions, policy
 from academy.quizzes.schedules.policy import PARTS, SOLUTIONS, Policy
 from labs.models import Run
@@ -206,7 +206,8 @@ def why_closed(attempt: Attempt, *, is_saving: bool = False) -> str:
 
 def is_sealed(attempt: Attempt) -> bool:
     """Whether a finished attempt at an exam shows only its receipt, and perhaps its total."""
-    if attempt.practice or attempt.state == State.IN_PROGRESS or attempt.kept_parts:
+    keeps_paper = "paper" in (attempt.kept_parts or ())
+    if attempt.practice or attempt.state == State.IN_PROGRESS or keeps_paper:
         return False
     schedule = policy.schedule_of(attempt)
     if schedule is None or schedule.is_homework or schedule.released_at:
@@ -223,7 +224,10 @@ class Disclosed(dict[str, bool]):
     def __init__(self, rules: Policy, at: datetime) -> None:
         super().__init__({part: rules.shows(part, at) for part in PARTS})
         self.rules, self.at = rules, at
-        self.update(dict.fromkeys(SOLUTIONS if rules.omitted else (), False))
+        if rules.omitted:
+            self.update(dict.fromkeys(SOLUTIONS, False))
+            if rules.results and rules.fixed_keys == FixedKeys.QUICK:  # the points tell the key
+                self["score"] = False
 
     def narrow(self, version: QuestionVersion) -> Disclosed:
         """For one question, of which more may be shown than of the others."""

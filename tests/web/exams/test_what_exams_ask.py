@@ -14,6 +14,7 @@ from academy.exams import editing, scope, setting
 from academy.exams.drafts import load_draft
 from academy.quiz_management import graded_items, releases
 from academy.quizzes.attempts import lifecycle
+from academy.quizzes.marking import mastery
 from academy.quizzes.models import QuizSchedule
 from academy.quizzes.regrades import requests
 from academy.site.refusals import Refused
@@ -177,6 +178,9 @@ def test_a_release_omits_only_what_another_class_is_still_to_be_asked(
     paper = as_user(alice).get(url).text
     assert ASKED in paper and "Count on by seven" in paper
     assert EXPLAINED not in paper and "Two candidates could" not in paper
+    rows = as_user(alice).get(url).context["rows"]
+    assert [row.grade is not None for row in rows] == [False, True], "points would tell the key"
+    assert not mastery.find_released(alice)
     assert offer not in read_needs()
     other.quiz_schedules.update(closes_at=timezone.now(), grace_s=0)
     assert offer in read_needs() and EXPLAINED not in as_user(alice).get(url).text

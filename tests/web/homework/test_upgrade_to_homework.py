@@ -14,7 +14,7 @@ from academy.classes.models import SchoolClass
 from academy.exams import needs
 from academy.gradebook import consistency
 from academy.planning.models import Plan
-from academy.quiz_management import scheduling
+from academy.quiz_management import releases, scheduling
 from academy.quizzes.attempts import lifecycle
 from academy.quizzes.models import Attempt, QuizSchedule
 from academy.quizzes.schedules import policy, visibility
@@ -117,6 +117,21 @@ def test_own_questions_under_embargo_become_private_in_their_text(
     assert needs.list_publishable(administrator) == []
     QuizSchedule.objects.update(opens_at=None, closes_at=timezone.now() - DAY)
     assert needs.list_publishable(administrator) == [exam.quiz]
+
+
+@pytest.mark.parametrize("released", [{}, {"released_at": timezone.now() - DAY}])
+def test_a_paper_that_another_class_hid_waits_for_a_release(
+    school, taught, publish, hers, alice, released
+):
+    over = grade(school, publish(VOTES), attempts_max=2)
+    attempt = rule_cases.finish(rule_cases.begin(over, alice), votes="b")
+    running = grade(taught(name="Other"), over.quiz)
+    upgrade({over: {"closes_at": timezone.now(), "grace_s": 0} | released, running: {}})
+    assert list_shown(attempt) == {"total"} and not over.withholds_marks
+    assert "How many votes" not in hers.get(f"/attempts/{attempt.pk}/").text
+    QuizSchedule.objects.update(closes_at=timezone.now(), grace_s=0)
+    releases.release(over, shown=True)
+    assert list_shown(attempt) == {"total", "score", "feedback", "key"}
 
 
 def test_questions_of_a_quiz_that_is_over_stay_public(school, publish):
