@@ -119,16 +119,21 @@ def test_own_questions_under_embargo_become_private_in_their_text(
     assert needs.list_publishable(administrator) == [exam.quiz]
 
 
-@pytest.mark.parametrize("released", [{}, {"released_at": timezone.now() - DAY}])
+@pytest.mark.parametrize("state", ["closed", "released", "extended"])
 def test_a_paper_that_another_class_hid_waits_for_a_release(
-    school, taught, publish, hers, alice, released
+    school, taught, publish, hers, alice, bob, state
 ):
     over = grade(school, publish(VOTES), attempts_max=2)
     attempt = rule_cases.finish(rule_cases.begin(over, alice), votes="b")
     running = grade(taught(name="Other"), over.quiz)
-    upgrade({over: {"closes_at": timezone.now(), "grace_s": 0} | released, running: {}})
-    assert list_shown(attempt) == {"total"} and not over.withholds_marks
-    assert "How many votes" not in hers.get(f"/attempts/{attempt.pk}/").text
+    now = timezone.now()
+    if state == "extended":
+        over.overrides.create(user=bob, closes_at=now + DAY, reason="Ill.")
+    released_at = now if state == "released" else None
+    upgrade({over: {"closes_at": now, "grace_s": 0, "released_at": released_at}, running: {}})
+    assert list_shown(attempt) == {"total"} and over.withholds_marks == (state == "extended")
+    receipt = hers.get(f"/attempts/{attempt.pk}/").text
+    assert "100 %" in receipt and "How many votes" not in receipt
     QuizSchedule.objects.update(closes_at=timezone.now(), grace_s=0)
     releases.release(over, shown=True)
     assert list_shown(attempt) == {"total", "score", "feedback", "key"}
