@@ -148,7 +148,7 @@ def over(request: HttpRequest, found: Attempt) -> HttpResponse:
         return render(request, "quizzes/closed.html", {"attempt": found, "why": why})
     if why and (schedule := policy.schedule_of(found)):
         page["awaits_release"] = schedule.awaits_release
-        if found.is_over and visibility.disclose_attempt(found)["total"]:
+        if found.is_over and (found.kept_parts or not schedule.withholds_marks):
             page |= describe_result(found) | {"rows": []}
         return render(request, "quizzes/receipt.html", page)
     page |= {"rows": [], "waits": presentation.waits(found)}
