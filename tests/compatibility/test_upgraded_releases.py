@@ -49,7 +49,9 @@ def test_a_site_keeps_what_was_new_in_its_release(release, module, site, empty_d
     check_survey(site, made, module)
 
 
-@pytest.mark.parametrize(("release", "module"), [("0.9.0", "upgraded_night")])
+@pytest.mark.parametrize(
+    ("release", "module"), [("0.9.0", "upgraded_night"), ("0.10.0", "upgraded_homework")]
+)
 def test_a_site_with_encrypted_secrets_keeps_what_was_new_in_its_release(
     release, module, site, empty_database
 ):
