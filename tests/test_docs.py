@@ -77,11 +77,11 @@ def test_releases_are_named_by_their_numbers():
     assert [page for page in PAGES if named[page]] == [notes]
 
 
-def test_only_the_changelog_names_a_release():
+def test_only_the_changelog_and_the_measurements_name_a_release():
     releases = re.findall(r"^## (\d\S*)$", (ROOT / "CHANGELOG.md").read_text("utf-8"), re.M)
     number = re.compile(rf"(?<![\w.])({'|'.join(map(re.escape, releases))})(?!\.?\d)")
     naming = [page.name for page in PAGES if number.search(page.read_text(encoding="utf-8"))]
-    assert naming == ["CHANGELOG.md"]
+    assert naming == ["CHANGELOG.md", "performance.md"]
 
 
 def test_every_page_is_in_an_index():
