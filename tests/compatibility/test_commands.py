@@ -68,8 +68,6 @@ SETTINGS = {
     "str(s.LOCAL_DIR)": "/somewhere/local",
     "str(s.STATIC_ROOT)": "/somewhere/static",
 }
-# The changelog has the upgrade step for each of these.
-REMOVED_ARGUMENTS = ["test --budgeted", "test --slow-guards"]
 
 
 @pytest.mark.slow
@@ -113,4 +111,4 @@ def test_every_command_takes_the_arguments_that_the_last_release_took(tmp_path):
         for argument in arguments
         if not is_accepted(argument, today[name])
     ]
-    assert lost == REMOVED_ARGUMENTS
+    assert lost == []
